@@ -1,4 +1,6 @@
-// In the tests of a later lab, the judge watches each Raft group, and tells them apart.
+// The sharded lab of MIT 6.5840 runs several Raft groups at once, each with a group ID (gid). The
+// judge, which checks Raft's rules on the messages of a run, must watch each group separately.
+// The Go tests that run here are in groups/shardkv and ../services/shardkv.
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,62 +16,105 @@ import { buildFolder, runStress, scratchFolder, readGzipped } from '../command.t
 import { labWithServices } from '../services/lab.ts';
 import { skipUnlessNewGo } from './new-go.ts';
 
-/** Builds once. The function that it returns runs one test, with these variables in the environment. */
-async function built(t: Test, src: string) {
+/**
+ * Compiles the tests of the sharded service. Returns a function that runs one of them by its name,
+ * with extra variables in the environment.
+ */
+async function buildShardedTests(t: Test, src: string) {
   const { program } = await buildCourseTests(findLab(join(src, 'shardkv')), buildFolder(t), '.');
+
   return async (name: string, env: Record<string, string> = {}) => {
     const recording = join(scratchFolder(t), 'recording.jsonl.gz');
     const job = { program, title: 'lab', test: name, servers: 0, seed: 2 };
+
+    // The run copies our environment as it starts.
     Object.assign(process.env, env);
     const running = runCourseTest(job, undefined, recording);
     for (const variable of Object.keys(env)) delete process.env[variable];
+
     const { judge } = await running;
-    const events = readGzipped(recording);
-    return { judge, recording, events, says: JSON.stringify(summarizeStressRun(judge, () => '')) };
+    const reportJson = JSON.stringify(summarizeStressRun(judge, () => ''));
+    return { judge, recording, eventsJson: readGzipped(recording), reportJson };
   };
 }
 
-test('each group has a judge, and its own prints and panics', skipUnlessNewGo, async (t) => {
+// The three runs are in one test because they share a slow build.
+test('prints, panics, and broken rules are reported by Raft group', skipUnlessNewGo, async (t) => {
   const src = labWithServices(t);
   cpSync(join(packageRoot, 'test/apps/stress/virtual/groups'), src, { recursive: true });
-  const run = await built(t, src);
+  const runGoTest = await buildShardedTests(t, src);
 
-  const { judge, events, says } = await run('TestGidAgain', { PRINTS: '1' });
+  // A correct lab. This Go test replaces all servers of gid 101 with ones that have empty disks.
+  const renewed = await runGoTest('TestGidAgain', { PRINTS: '1' });
+
+  // For each group: its name, what the judge found wrong, and whether it saw plenty of messages.
   t.deepEqual(
-    judge.groups.map(({ header, finding, messages }) => [header.group, finding, messages > 100]),
-    ['gid 100', 'gid 101', 'gid 101 (no. 2)'].map((name) => [name, undefined, true]),
-    'a gid with fresh persisters is a new group, but a restart is none',
+    renewed.judge.groups.map(({ header, finding, messages }) => [
+      header.group,
+      finding,
+      messages > 100,
+    ]),
+    [
+      ['gid 100', undefined, true],
+      ['gid 101', undefined, true],
+      ['gid 101 (no. 2)', undefined, true],
+    ],
+    'a gid with fresh persisters is a new group, but a restart makes no new group',
   );
+  // "TestGidAgain passed … Your Raft might have a bug even if no broken rule is found, because …
+  // The judge can't see applyCh, the commands, or the contents of snapshots."
   t.match(
-    says,
+    renewed.reportJson,
     /TestGidAgain passed.*might have a bug even if no broken rule is found.*can't see applyCh/,
   );
-  t.match(events, /"group":"gid 101 \(no. 2\)","node":"n3","text":"the service takes a snapshot/);
-  t.notOk(events.includes('"type":"Append"'), 'no call of a service is a message');
-  t.ok(events.includes('"Command":"kvraft.Op"'), 'a command is only its type');
+  t.match(
+    renewed.eventsJson,
+    /"group":"gid 101 \(no. 2\)","node":"n3","text":"the service takes a snapshot/,
+    'a print is recorded with its group',
+  );
+  t.notOk(
+    renewed.eventsJson.includes('"type":"Append"'),
+    "a client's call to the service is not recorded as a message",
+  );
+  t.ok(
+    renewed.eventsJson.includes('"Command":"kvraft.Op"'),
+    'of a command, only the type is recorded',
+  );
 
-  const panic = await run('TestPanicInSecondGroup');
-  t.match(panic.says, /The lab crashed.*"n3, server 2 in gid 101","it happened here/);
-  t.equal(panic.judge.header.group, 'gid 101');
+  // This Go test gives server 2 of the second group a nil map.
+  const panicked = await runGoTest('TestPanicInSecondGroup');
 
-  const forgets = await run('TestTwoGroups5A', { BUG: 'forgets-log' });
-  const heading = `Broken in ${forgets.judge.header.group}: ${stressChecks.entriesAreKept.wrong}`;
-  t.ok(forgets.says.includes(heading), heading);
-  const again = await runStress(t, [forgets.recording]);
-  t.ok(again.says.includes(heading), 'the recording gives the same proof');
-  t.equal(again.code, 1);
+  // "Broken: The lab crashed" … ["n3, server 2 in gid 101","it happened here\n …"]
+  t.match(panicked.reportJson, /The lab crashed.*"n3, server 2 in gid 101","it happened here/);
+  t.equal(panicked.judge.header.group, 'gid 101');
+
+  // With this bug, a server loses its log when it restarts.
+  const forgetful = await runGoTest('TestTwoGroups5A', { BUG: 'forgets-log' });
+  const replay = await runStress(t, [forgetful.recording]);
+
+  const heading = `Broken in ${forgetful.judge.header.group}: ${stressChecks.entriesAreKept.wrong}`;
+  t.ok(forgetful.reportJson.includes(heading), heading);
+  t.ok(replay.says.includes(heading), '`stress` finds the same in the recording');
+  t.equal(replay.code, 1);
 });
 
 test(
-  'with a tester that we only half understand, no group is judged',
+  "if the course's network was changed, its test still runs, but no group is judged",
   skipUnlessNewGo,
   async (t) => {
+    // To learn who talks to whom, we hook into the line `rn.connections[endname] = servername`.
+    // After this rename, that line is not found.
     const src = labWithServices(t);
     const network = join(src, 'labrpc/labrpc.go');
     writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
-    const { says, judge } = await (await built(t, src))('TestTwoGroups5A');
+    const runGoTest = await buildShardedTests(t, src);
+
+    const { reportJson, judge } = await runGoTest('TestTwoGroups5A');
+
+    // "TestTwoGroups5A passed … None of the 13 message rules could be checked … The judge did not
+    // see any server start."
     t.match(
-      says,
+      reportJson,
       /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
     );
     t.equal(judge.messages, 0);

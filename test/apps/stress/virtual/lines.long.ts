@@ -1,4 +1,6 @@
-// A proof leads to the faulty line of a lab. The bugs that our test lab lacks are planted in a copy of it.
+// When `stress` finds a broken rule in a lab (a student's Raft in Go), its proof must name the
+// lines of Go that are to blame. These tests use a copy of our test lab, in which the environment
+// variable BUG switches one bug on. The copy gets a few bugs that the original lacks.
 
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,153 +29,258 @@ const raft = join(folder, 'lab/src/raft');
 cpSync(testLabFolder, join(folder, 'lab'), { recursive: true });
 cpSync(join(packageRoot, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
 
-const plant = (file: string, at: string, becomes: string) =>
+/** Edits a file of the copy. In `becomes`, `$&` stands for the text that is replaced. */
+const patchLab = (file: string, at: string, becomes: string) =>
   replaceInFile(join(raft, file), at, becomes);
 
-plant(
+// The leader copies the entries for a request. With "alias", the request shares the log's memory
+// instead, and the sender waits for the lock before it calls, so the log can change meanwhile.
+patchLab(
   'replication.go',
   '\t// This bug only shows',
   'if bug == "alias" { entries = rf.log[prev+1-rf.base:] }\n$&',
 );
-plant('replication.go', 'var reply AppendEntriesReply', '$&; if bug == "alias" { rf.GetState() }');
-plant(
+patchLab(
+  'replication.go',
+  'var reply AppendEntriesReply',
+  '$&; if bug == "alias" { rf.GetState() }',
+);
+
+// log[0] keeps the term of the last entry in the snapshot. With "edge", every compaction stores
+// the server's current term there. With "installed-edge", InstallSnapshot stores the leader's.
+patchLab(
   'snapshot.go',
   '\trf.log, rf.base, rf.snapshot =',
   'if bug == "edge" { log[0].Term = rf.currentTerm }\n$&',
 );
-plant(
+patchLab(
   'snapshot.go',
   '\t\trf.commit(args.Last',
   'if bug == "installed-edge" { rf.log[0].Term = args.Term }\n$&',
 );
-plant(
+
+// A vote lasts for its term. With "clears-vote", a follower forgets it at each RequestVote.
+patchLab(
   'election.go',
   '\tlastTerm :=',
   'if bug == "clears-vote" && rf.role == follower {\nrf.votedFor = -1\n}\n$&',
 );
-// The wrapper of the course's skeleton.
-plant('election.go', 'rf.peers[peer].Call("Raft.RequestVote", ', 'rf.sendRequestVote(peer, ');
-plant(
+
+// This is no bug: the course's skeleton sends RequestVote through a wrapper, so the copy does, too.
+patchLab('election.go', 'rf.peers[peer].Call("Raft.RequestVote", ', 'rf.sendRequestVote(peer, ');
+patchLab(
   'election.go',
   'func (rf *Raft) becomeLeader',
   'func (rf *Raft) sendRequestVote(peer int, args *RequestVoteArgs, reply *RequestVoteReply) bool {\nreturn rf.peers[peer].Call("Raft.RequestVote", args, reply)\n}\n$&',
 );
 
-/** `raft.go:12`, for the first line with this code, or for one that many lines below. */
-function lineOf(file: string, code: string, below = 0) {
+/** Returns a place such as `raft.go:12`: the first line with this code, or a line below it. */
+function findLine(file: string, code: string, { below = 0 } = {}) {
   const lines = readFileSync(join(raft, file), 'utf8').split('\n');
-  return `${file}:${lines.findIndex((line) => line.includes(code)) + 1 + below}`;
+  const lineNumber = lines.findIndex((line) => line.includes(code)) + 1;
+  return `${file}:${lineNumber + below}`;
 }
 
-const sentEntries = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries, from ${lineOf('replication.go', 'go rf.sendEntries')} in replicate`;
-const acknowledged = `AppendEntries ran to its end at ${lineOf('replication.go', 'reply.Success = true', 1)}`;
+// What a report says about an AppendEntries request, and about a reply that accepts it. A handler
+// that "ran to its end" is cited at its closing brace.
+const callLine = findLine('replication.go', '.Call(');
+const goLine = findLine('replication.go', 'go rf.sendEntries');
+const closingBrace = findLine('replication.go', 'reply.Success = true', { below: 1 });
+const entriesSent = `sent at ${callLine} in sendEntries, from ${goLine} in replicate`;
+const entriesAccepted = `AppendEntries ran to its end at ${closingBrace}`;
+
+/** Matches a caveat such as "This result assumes that the service keeps only snapshots …". */
+const assumption = /assumes/;
 
 let program: Promise<string> | undefined;
 
-/** The first proof that has these words. A search must find the same one, without any lines. */
-async function proofOf(t, bug: string, words: string) {
+/**
+ * Tries seeds until the bug leads to a proof that contains `phrase`, and returns the proof's text.
+ * As in `stress`, a seed runs first without a recording, and only a failing one runs again with it.
+ * This also asserts that both runs fail alike, and that only the recorded run collects lines.
+ */
+async function findProof(t, { bug, phrase }) {
   mkdirSync(join(folder, 'build'), { recursive: true });
   program ??= buildLabScenario(findLab(raft), join(folder, 'build'));
   const scenario = { program: await program, title: 'lab' };
   process.env.BUG = bug;
   t.teardown(() => delete process.env.BUG);
+
   for (let seed = 1; seed <= 200; seed++) {
     const job = { scenario, plan: { seed, seconds: 15, nodes: 3, faults: allFaults } };
-    const { finding } = (await runLabScenario(job)).judge;
-    if (!finding) continue;
+    const unrecorded = (await runLabScenario(job)).judge.finding;
+    if (!unrecorded) continue;
+
     const { judge } = await runLabScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
+    // The first section is the proof. Any link to a lesson in it reads "a lesson".
     const summary = summarizeStressRun(judge, () => 'a lesson').slice(0, 1);
-    const says = formatTerminalSummary({ summary }, 1000).replace(/\s+/g, ' ');
-    if (!says.includes(words)) continue;
-    t.deepEqual([judge.finding.rule, judge.finding.ms], [finding.rule, finding.ms]);
-    t.notOk(finding.exhibits.some(([sent]) => sent.code));
-    return says;
+    const proof = formatTerminalSummary({ summary }, 1000).replace(/\s+/g, ' ');
+    if (!proof.includes(phrase)) continue;
+
+    t.deepEqual(
+      [judge.finding.rule, judge.finding.ms],
+      [unrecorded.rule, unrecorded.ms],
+      'both runs break the same rule at the same time',
+    );
+    t.notOk(
+      unrecorded.exhibits.some(([message]) => message.code),
+      'without a recording, the cited messages have no lines of code',
+    );
+    return proof;
   }
-  throw new Error(`no proof of ${bug} says: ${words}`);
+  throw new Error(`no proof of ${bug} says: ${phrase}`);
 }
 
-const assumption = /assumes/;
-
-function includes(t, says: string, ...parts: string[]) {
-  for (const part of parts) t.ok(says.includes(part), `${part} is in: ${says}`);
+function assertIncludes(t, text: string, phrases: string[]) {
+  for (const phrase of phrases) t.ok(text.includes(phrase), `${phrase} is in: ${text}`);
 }
-
-test('a lost entry leads to the senders, the returns, and the cut', skipUnlessNewGo, async (t) => {
-  const says = await proofOf(
-    t,
-    'truncates-on-late-append',
-    "refuses although the request's term is current",
-  );
-  const refused = `left by the return at ${lineOf('replication.go', 'ConflictIndex = rf.last', 1)}`;
-  const cut = `at ${lineOf('raft.go', 'rf.log = rf.log[:')} in truncateAfter, from ${lineOf('replication.go', 'truncateAfter(prev)')} in AppendEntries`;
-  includes(t, says, sentEntries, acknowledged, refused, 'cuts rf.log from length', cut);
-  for (const words of [/snapshot|changed/, assumption]) t.doesNotMatch(says, words);
-});
-
-test('a second vote leads to the line that cleared the first', skipUnlessNewGo, async (t) => {
-  const says = await proofOf(t, 'clears-vote', 'voted twice');
-  const cleared = `changes its vote at ${lineOf('election.go', 'rf.votedFor = -1')} in RequestVote`;
-  const asked = `sent at ${lineOf('election.go', 'rf.sendRequestVote(')} in startElection`;
-  includes(t, says, cleared, asked);
-});
-
-test('a request that changed leads to its slice, and not to terms', skipUnlessNewGo, async (t) => {
-  const says = await proofOf(t, 'alias', 'Only a leader sends entries');
-  const remedy = `Copy the entries at ${lineOf('replication.go', 'entries = rf.log[')}`;
-  includes(t, says, 'Broken: A request changed after it was made', 'had changed from term', remedy);
-  for (const words of [/a lesson/, stillActed]) t.doesNotMatch(says, words);
-});
 
 test(
-  'a wrong term at the edge of a snapshot leads to that snapshot',
+  'the proof of a lost entry names the lines that sent, answered, and cut the log',
   skipUnlessNewGo,
   async (t) => {
-    const taken = await proofOf(t, 'edge', 'has called Snapshot');
-    includes(
-      t,
-      taken,
-      `Snapshot ran to its end at ${lineOf('snapshot.go', 'rf.compact(index', 2)}`,
-    );
+    const refusal = findLine('replication.go', 'ConflictIndex = rf.last', { below: 1 });
+    const cut = findLine('raft.go', 'rf.log = rf.log[:');
+    const callerOfCut = findLine('replication.go', 'truncateAfter(prev)');
+
+    const proof = await findProof(t, {
+      bug: 'truncates-on-late-append',
+      phrase: "refuses although the request's term is current",
+    });
+
+    assertIncludes(t, proof, [
+      entriesSent,
+      entriesAccepted,
+      `left by the return at ${refusal}`,
+      'cuts rf.log from length',
+      `at ${cut} in truncateAfter, from ${callerOfCut} in AppendEntries`,
+    ]);
+    t.doesNotMatch(proof, /snapshot|changed/, 'it blames no snapshot and no changed request');
+    t.doesNotMatch(proof, assumption);
+  },
+);
+
+test(
+  'the proof of a second vote names the line that cleared the first',
+  skipUnlessNewGo,
+  async (t) => {
+    const proof = await findProof(t, { bug: 'clears-vote', phrase: 'voted twice' });
+
+    assertIncludes(t, proof, [
+      `changes its vote at ${findLine('election.go', 'rf.votedFor = -1')} in RequestVote`,
+      // This is the caller of the wrapper, which tells more than the wrapper's own line.
+      `sent at ${findLine('election.go', 'rf.sendRequestVote(')} in startElection`,
+    ]);
+  },
+);
+
+test(
+  "a request that shares the log's memory is blamed on that slice, not on a stale leader",
+  skipUnlessNewGo,
+  async (t) => {
+    const proof = await findProof(t, { bug: 'alias', phrase: 'Only a leader sends entries' });
+
+    assertIncludes(t, proof, [
+      'Broken: A request changed after it was made',
+      'had changed from term',
+      `Copy the entries at ${findLine('replication.go', 'entries = rf.log[')}`,
+    ]);
+    t.doesNotMatch(proof, /a lesson/, 'the bug is about Go, so it links to no lesson on Raft');
+    // The wrong diagnosis would be "… still acted as the leader of term …".
+    t.doesNotMatch(proof, stillActed);
+  },
+);
+
+test(
+  "a wrong term for a snapshot's last entry is traced to the call of Snapshot",
+  skipUnlessNewGo,
+  async (t) => {
+    const endOfSnapshot = findLine('snapshot.go', 'rf.compact(index', { below: 2 });
+
+    const proof = await findProof(t, { bug: 'edge', phrase: 'has called Snapshot' });
+
+    assertIncludes(t, proof, [`Snapshot ran to its end at ${endOfSnapshot}`]);
+    // "Entry 6 is the last entry in a snapshot on n3. … its service has called Snapshot(6), …
+    // term 5 is wrong for entry 6"
     t.match(
-      taken,
+      proof,
       /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
     );
-    const installed = await proofOf(t, 'installed-edge', "reported that entry's term as");
-    const end = lineOf('snapshot.go', 'rf.commit(args.Last', 2);
-    includes(
-      t,
-      installed,
-      'this snapshot ends with entry',
-      `InstallSnapshot ran to its end at ${end}`,
-    );
   },
 );
 
 test(
-  'a log that is not applied again is reported with an assumption',
+  "a wrong term for an installed snapshot's last entry is traced to InstallSnapshot",
   skipUnlessNewGo,
   async (t) => {
-    const says = await proofOf(t, 'keepapplied', 'After a restart');
-    includes(t, says, "replays Raft's log by itself");
-    t.match(says, assumption);
-    t.doesNotMatch(
-      await proofOf(t, 'asyncapply', 'Send each entry on applyCh exactly once'),
-      assumption,
-    );
+    const endOfHandler = findLine('snapshot.go', 'rf.commit(args.Last', { below: 2 });
+
+    const proof = await findProof(t, {
+      bug: 'installed-edge',
+      phrase: "reported that entry's term as",
+    });
+
+    assertIncludes(t, proof, [
+      'this snapshot ends with entry',
+      `InstallSnapshot ran to its end at ${endOfHandler}`,
+    ]);
   },
 );
 
-test("the course's tests and the page have the lines, too", skipUnlessNewGo, async (t) => {
-  const flags = '--tests Restarts --seed 1 --runs 10';
-  const { says, cwd } = await stressLab(t, raft, flags, { BUG: 'truncates-on-late-append' });
-  const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
-  for (const text of [says, page]) includes(t, text, sentEntries, acknowledged, 'cuts rf.log');
-});
+test(
+  'a log that is not applied again after a restart is reported with an assumption',
+  skipUnlessNewGo,
+  async (t) => {
+    // With this bug, lastApplied survives a restart. That would be fine for some services.
+    const proof = await findProof(t, { bug: 'keepapplied', phrase: 'After a restart' });
 
-test('in real time, messages and snapshots have their lines', skipUnlessNewGo, async (t) => {
-  const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
-  const events = readGzipped(recordingOf(run));
-  const places = events.split('\n').map((line) => describeLabLines(JSON.parse(line || '{}').code));
-  const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
-  includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');
-});
+    assertIncludes(t, proof, ["replays Raft's log by itself"]);
+    t.match(proof, assumption);
+  },
+);
+
+test(
+  'entries that are applied out of order are reported without an assumption',
+  skipUnlessNewGo,
+  async (t) => {
+    // With this bug, each entry is sent to applyCh by a goroutine of its own.
+    const proof = await findProof(t, {
+      bug: 'asyncapply',
+      phrase: 'Send each entry on applyCh exactly once',
+    });
+
+    t.doesNotMatch(proof, assumption);
+  },
+);
+
+test(
+  "with the course's tests, both the terminal and the page name the lines",
+  skipUnlessNewGo,
+  async (t) => {
+    const flags = '--tests Restarts --seed 1 --runs 10';
+
+    const { says, cwd } = await stressLab(t, raft, flags, { BUG: 'truncates-on-late-append' });
+
+    const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
+    const phrases = [entriesSent, entriesAccepted, 'cuts rf.log'];
+    assertIncludes(t, says, phrases);
+    assertIncludes(t, page, phrases);
+  },
+);
+
+test(
+  'with --real-time, the recording has the lines of messages and snapshots',
+  skipUnlessNewGo,
+  async (t) => {
+    const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
+
+    const lines = readGzipped(recordingOf(run)).split('\n');
+    const events = lines.map((line) => JSON.parse(line || '{}'));
+    const places = new Set(events.map(({ code }) => describeLabLines(code)));
+    assertIncludes(t, [...places].join(), [
+      `sent at ${callLine} in sendEntries`,
+      entriesAccepted,
+      'Snapshot ran to its end',
+    ]);
+  },
+);

@@ -1,8 +1,12 @@
-// Skips a test where Go is too old for virtual time.
+// Skips a test if Go is missing, or too old to run a program in virtual time (with a simulated
+// clock).
 
 import { spawnSync } from 'node:child_process';
 import { minGoMinorVersion } from '../../../../apps/stress/virtual/toolchain.ts';
 
-const installed = Number(/go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1] ?? 0);
+// `go version` prints a line that begins like "go version go1.26". Without Go, the version is 0.
+const versionLine = String(spawnSync('go', ['version']).stdout);
+const minorVersion = Number(/go1\.(\d+)/.exec(versionLine)?.[1] ?? 0);
 
-export const skipUnlessNewGo = { skip: installed < minGoMinorVersion, timeout: 300_000 };
+/** Options for tape's `test`. The timeout leaves room for compiling Go. */
+export const skipUnlessNewGo = { skip: minorVersion < minGoMinorVersion, timeout: 300_000 };

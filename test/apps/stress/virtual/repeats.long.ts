@@ -1,4 +1,5 @@
-// A seed gives the same run of our scenario, whatever the lab prints and whatever else the machine does.
+// In virtual time, the seed alone decides a run of our scenario (a script of clients and faults).
+// It must not matter what the lab (a Raft in Go) prints, or how busy the machine is.
 
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -14,7 +15,7 @@ import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.
 import { buildFolder, testLabFolder, scratchFolder } from '../command.ts';
 import { skipUnlessNewGo } from './new-go.ts';
 
-/** Another lab can be tried, too. */
+// Set these variables to try another lab, or longer runs.
 const labFolder = process.env.REPEAT_LAB ?? testLabFolder;
 const seconds = process.env.REPEAT_SECONDS ?? '20';
 
@@ -28,6 +29,7 @@ func traceLock() {
 	log.Println(time.Now(), map[int]string{1: "a", 2: "b"}, len(make([]byte, 10000+time.Now().Second())))
 }`;
 
+/** Makes the Go package in this folder print before each line `rf.mu.Lock()`. */
 function addPrints(raft: string) {
   for (const name of readdirSync(raft).filter((each) => each.endsWith('.go'))) {
     const code = readFileSync(join(raft, name), 'utf8');
@@ -37,10 +39,30 @@ function addPrints(raft: string) {
 }
 
 /**
- * A hash of all events but prints and assignments, which only a kept run has, and which take up lines. So a message goes by its place
- * among the others. The lines of the lab are left out, too.
+ * Hashes a run's events, without the details that only a recorded run has: prints (`stderr`),
+ * assignments (`assign`), and the fields `code` and `changed`, which point into the lab's source.
  */
-async function run(program: string, env = {}) {
+function hashEvents(lines: string[]) {
+  const hash = createHash('sha256');
+  let printCount = 0;
+
+  // An event names its message by `sent`, a line of the recording. Skipped events shift those
+  // lines, so we hash the number among the remaining events instead.
+  const eventNumberByLine = new Map();
+  for (const [index, line] of lines.entries()) {
+    const { code: _code, changed: _changed, sent, ...event } = JSON.parse(line);
+    if (event.type === 'stderr') printCount++;
+    if (event.type === 'stderr' || event.type === 'assign') continue;
+
+    // Line 1 of a recording is its header, so the first event is on line 2.
+    eventNumberByLine.set(index + 2, eventNumberByLine.size);
+    hash.update(JSON.stringify([event, eventNumberByLine.get(sent)]));
+  }
+  return { hash: hash.digest('hex'), eventCount: eventNumberByLine.size, printCount };
+}
+
+/** Runs a built scenario, by default with seed 7, and hashes its events. */
+async function runAndHash(program: string, env = {}) {
   const child = spawn(program, {
     env: {
       ...goRuntimeEnvironment,
@@ -50,40 +72,45 @@ async function run(program: string, env = {}) {
       RAFT_FAULTS: allFaults.join(','),
       ...env,
     },
+    // The program writes its events to file descriptor 3.
     stdio: ['ignore', 'ignore', 'inherit', 'pipe'],
   });
-  const lines = (await text(child.stdio[3])).trimEnd().split('\n');
-  const places = new Map();
-  let prints = 0;
-  const hash = createHash('sha256');
-  for (const [i, line] of lines.entries()) {
-    const { code: _code, changed: _changed, sent, ...event } = JSON.parse(line);
-    if (event.type === 'stderr') prints++;
-    if (event.type === 'stderr' || event.type === 'assign') continue;
-    places.set(i + 2, places.size);
-    hash.update(JSON.stringify([event, places.get(sent)]));
-  }
-  return { hash: hash.digest('hex'), events: places.size, prints };
+  const events = await text(child.stdio[3]);
+  return hashEvents(events.trimEnd().split('\n'));
 }
 
-test('ten runs of one seed give the same messages', skipUnlessNewGo, async (t) => {
-  const plain = await buildLabScenario(findLab(labFolder), buildFolder(t));
-  const copy = scratchFolder(t);
-  cpSync(labFolder, copy, { recursive: true });
-  addPrints(findLab(copy).raft);
-  const printing = await buildLabScenario(findLab(copy), buildFolder(t));
+test(
+  'ten simultaneous runs of one seed have the same events, with and without prints',
+  skipUnlessNewGo,
+  async (t) => {
+    const quietProgram = await buildLabScenario(findLab(labFolder), buildFolder(t));
+    const copy = scratchFolder(t);
+    cpSync(labFolder, copy, { recursive: true });
+    addPrints(findLab(copy).raft);
+    const printingProgram = await buildLabScenario(findLab(copy), buildFolder(t));
 
-  const first = await run(plain);
-  t.ok(first.events > 1000);
-  t.notEqual((await run(plain, { RAFT_SEED: '8' })).hash, first.hash);
+    const reference = await runAndHash(quietProgram);
+    const otherSeed = await runAndHash(quietProgram, { RAFT_SEED: '8' });
 
-  // All at once, and where there are many cores, more of them: the machine is busy.
-  const kept = { RAFT_PRINTS: '1', RAFT_FLUSH: '1' };
-  const runs = await Promise.all(
-    Array.from({ length: Math.max(10, availableParallelism() + 2) }, (_, i) =>
-      run(i % 3 === 0 ? plain : printing, i % 2 === 0 ? kept : {}),
-    ),
-  );
-  t.ok(runs.some(({ prints }) => prints > 1000));
-  t.deepEqual([...new Set(runs.map(({ hash }) => hash))], [first.hash]);
-});
+    t.ok(reference.eventCount > 1000, 'the run is long enough to mean something');
+    t.notEqual(otherSeed.hash, reference.hash, 'another seed gives another run');
+
+    // There are more runs than cores, to keep the machine busy. They cover all four combinations
+    // of a quiet or printing lab with a recorded or unrecorded run.
+    const runCount = Math.max(10, availableParallelism() + 2);
+    const recordedRunEnv = { RAFT_PRINTS: '1', RAFT_FLUSH: '1' };
+    const runs = await Promise.all(
+      Array.from({ length: runCount }, (_, index) => {
+        const program = index % 3 === 0 ? quietProgram : printingProgram;
+        return runAndHash(program, index % 2 === 0 ? recordedRunEnv : {});
+      }),
+    );
+
+    t.ok(
+      runs.some(({ printCount }) => printCount > 1000),
+      'the added prints really happen',
+    );
+    const distinctHashes = [...new Set(runs.map(({ hash }) => hash))];
+    t.deepEqual(distinctHashes, [reference.hash]);
+  },
+);

@@ -1,4 +1,7 @@
-// The search and the shortening decide by the results of runs alone, so these tests make the results up.
+// `stress` searches for a seed whose run breaks a rule of Raft, and then shrinks that run's plan
+// (its seed, seconds, nodes, and faults) to a simpler one. Both steps look only at the outcomes of
+// runs, so these tests make the outcomes up. An outcome's verdict is 'holds' (clean), 'broken', or
+// 'undecided'. A lab is the student's program under test.
 
 import test from 'tape';
 import { allFaults, defaultStressFaults } from '../../../../apps/stress/faults.ts';
@@ -15,149 +18,237 @@ import { shrinkFailingPlan } from '../../../../apps/stress/virtual/shrink.ts';
 import { Script } from '../judge/script.ts';
 import { unrepeated } from '../../../phrases.ts';
 
+/** Every search starts with this plan, so it tries the seeds 10, 11, 12, and so on. */
 const plan: VirtualRunPlan = { seed: 10, seconds: 30, nodes: 5, faults: allFaults };
 
-const ending = (reason) => ({ ending: { type: 'end', reason } });
-const broken = (rule, ms) => ({ verdict: 'broken', rule, wrong: rule, ms, ...ending('proof') });
-const trouble = { verdict: 'undecided', ...ending('trouble') };
-
-const tried = (each: VirtualRunPlan, change = {}) =>
+/** Makes up the outcome of a clean run with 200 messages per second, and applies the changes. */
+const outcomeOf = (runPlan: VirtualRunPlan, changes = {}) =>
   ({
-    ...{
-      plan: each,
-      seed: each.seed,
-      verdict: 'holds',
-      ms: each.seconds * 1000,
-      ...ending('done'),
-    },
-    ...{
-      messages: each.seconds * 200,
-      elections: 2,
-      leaders: 1,
-      answered: 5,
-      entries: 9,
-      snapshots: 0,
-    },
-    ...{ rules: 13, advice: [], hasOnlyElections: false },
-    ...change,
+    plan: runPlan,
+    seed: runPlan.seed,
+    verdict: 'holds',
+    ms: runPlan.seconds * 1000,
+    ending: { type: 'end', reason: 'done' },
+    messages: runPlan.seconds * 200,
+    elections: 2,
+    leaders: 1,
+    answered: 5,
+    entries: 9,
+    snapshots: 0,
+    rules: 13,
+    advice: [],
+    hasOnlyElections: false,
+    ...changes,
   }) as ScenarioOutcome;
 
-/** `asked` gets each plan that is run. */
-const trying = (changeOf, asked: VirtualRunPlan[] = []) =>
+// These are changes for `outcomeOf`.
+const clean = {};
+const breaks = (rule, { atMs }) => ({
+  verdict: 'broken',
+  rule,
+  wrong: rule,
+  ms: atMs,
+  ending: { type: 'end', reason: 'proof' },
+});
+const undecided = { verdict: 'undecided', ending: { type: 'end', reason: 'trouble' } };
+/** We killed the process, for example because it used too much memory, so it has no exit code. */
+const stopped = { ...undecided, exitCode: null };
+
+/** Pretends to run plans. `changesFor` decides each outcome, and `triedPlans` logs each plan. */
+const createFakeRunner = (changesFor, triedPlans: VirtualRunPlan[] = []) =>
   async function* (plans: Iterable<VirtualRunPlan>) {
     for (const each of plans) {
-      asked.push(each);
-      yield tried(each, changeOf(each) || {});
+      triedPlans.push(each);
+      yield outcomeOf(each, changesFor(each));
     }
   };
 
-const searched = (changeOf, runs: number, first = plan) =>
-  searchLabSeeds(trying(changeOf), { plan: first, runs });
+/** Searches with a fake runner, and returns the tally. Its `shown` is the run that is reported. */
+const search = (changesFor, { runs }) =>
+  searchLabSeeds(createFakeRunner(changesFor), { plan, runs });
 
-test('a search stops at the first seed that fails, and otherwise shows the last', async (t) => {
-  const failing = await searched(({ seed }) => seed >= 13 && broken('A', 5), 9);
-  t.deepEqual([failing.runs, failing.failure?.seed, failing.shown?.seed], [4, 13, 13]);
-  const clean = await searched(() => false, 9);
+test('a search stops at the first seed that fails, and shows that run', async (t) => {
+  const failFrom13 = ({ seed }) => (seed >= 13 ? breaks('A', { atMs: 5 }) : clean);
+
+  const { runs, failure, shown } = await search(failFrom13, { runs: 9 });
+
+  t.deepEqual([runs, failure?.seed, shown?.seed], [4, 13, 13], 'it runs only the seeds 10 to 13');
+});
+
+test('a search without a failure runs all seeds, and shows the last run', async (t) => {
+  const { runs, failure, shown, sums } = await search(() => clean, { runs: 9 });
+
   t.deepEqual(
-    [clean.runs, clean.failure, clean.shown?.seed, clean.sums.ms],
-    [9, undefined, 18, 270_000],
+    [runs, failure, shown?.seed, sums.ms],
+    [9, undefined, 18, 9 * 30_000],
+    'it runs the seeds 10 to 18, for 30 s each',
   );
 });
 
-test('a run that cannot be judged hides no later failure, and is not hidden by clean ones', async (t) => {
-  const changeOf = ({ seed }) => (seed === 11 ? trouble : seed === 15 && broken('A', 5));
-  t.equal((await searched(changeOf, 9)).shown?.seed, 15);
-  const short = await searched(changeOf, 4);
-  t.deepEqual([short.runs, short.undecided, short.shown?.seed], [4, 1, 11]);
-  const hopeless = await searched(() => trouble, 100);
-  t.deepEqual([hopeless.runs, hopeless.isHopeless], [3, true]);
+function undecidedAt11AndBrokenAt15({ seed }) {
+  if (seed === 11) return undecided;
+  return seed === 15 ? breaks('A', { atMs: 5 }) : clean;
+}
+
+test('a search goes on after an undecided run, and shows a later failure', async (t) => {
+  const { shown } = await search(undecidedAt11AndBrokenAt15, { runs: 9 });
+
+  t.equal(shown?.seed, 15);
 });
 
-test('a lab with only elections is not blamed for what a restart does to it', async (t) => {
-  const tryPlans = trying(({ faults }) => ({
+test('a search shows an undecided run rather than the clean runs after it', async (t) => {
+  const tally = await search(undecidedAt11AndBrokenAt15, { runs: 4 });
+
+  t.deepEqual(
+    [tally.runs, tally.undecided, tally.shown?.seed],
+    [4, 1, 11],
+    'of four runs, one is undecided, and its seed is shown',
+  );
+});
+
+test('a search gives up after three runs in a row that end in trouble', async (t) => {
+  const { runs, isHopeless } = await search(() => undecided, { runs: 100 });
+
+  t.deepEqual([runs, isHopeless], [3, true]);
+});
+
+test('a lab with only elections is spared restarts if the search has electionFaults', async (t) => {
+  // Such a lab saves nothing yet, so a restart breaks it. Without one, its runs are undecided,
+  // because it answers no client.
+  const runner = createFakeRunner(({ faults }) => ({
     hasOnlyElections: true,
-    ...(faults.includes('restart') ? broken('A', 5) : { verdict: 'undecided' }),
+    ...(faults.includes('restart') ? breaks('A', { atMs: 5 }) : { verdict: 'undecided' }),
   }));
-  const spared = await searchLabSeeds(tryPlans, {
+
+  // The default faults are all but 'restart'.
+  const spared = await searchLabSeeds(runner, {
     plan,
     runs: 5,
     electionFaults: defaultStressFaults,
   });
-  t.deepEqual([spared.runs, spared.failure, spared.undecided], [5, undefined, 0]);
-  t.equal((await searchLabSeeds(tryPlans, { plan, runs: 5 })).failure?.seed, 10);
+  const restarted = await searchLabSeeds(runner, { plan, runs: 5 });
+
+  t.deepEqual(
+    [spared.runs, spared.failure, spared.undecided],
+    [5, undefined, 0],
+    'of five runs, none fails, and none counts as undecided',
+  );
+  t.equal(restarted.failure?.seed, 10, 'without electionFaults, the first run fails');
 });
 
-test('the seed after the highest is one that --seed accepts', async (t) => {
-  const { last } = await searched(() => false, 2, { ...plan, seed: 999_999_999 });
+test('after the highest seed that --seed accepts, a search goes on with seed 0', async (t) => {
+  const runner = createFakeRunner(() => clean);
+
+  const { last } = await searchLabSeeds(runner, { plan: { ...plan, seed: 999_999_999 }, runs: 2 });
+
   t.equal(last?.seed, 0);
 });
 
-test('shortening keeps what the failure needs, and takes no other failure for it', async (t) => {
-  const changeOf = ({ seed, seconds, nodes, faults }) =>
-    seed % 4 === 0 && seconds >= 3 && nodes === 5 && faults.includes('delay')
-      ? broken('A', seconds * 1000 - 10)
-      : broken('B', 1);
-  const best = await shrinkFailingPlan(
-    trying((each) => ({ ...changeOf(each), messages: 10 })),
-    tried(plan, broken('A', 25_000)),
-  );
+test('shrinking finds the smallest plan that breaks the same rule, not another rule', async (t) => {
+  // Rule A breaks just before the end of a run that meets these conditions. Any other run breaks
+  // rule B at once, which is a tempting but different failure.
+  const runner = createFakeRunner(({ seed, seconds, nodes, faults }) => {
+    const breaksA = seed % 4 === 0 && seconds >= 3 && nodes === 5 && faults.includes('delay');
+    const failure = breaksA ? breaks('A', { atMs: seconds * 1000 - 10 }) : breaks('B', { atMs: 1 });
+    // With so few messages, shrinking doesn't use up its budget.
+    return { ...failure, messages: 10 };
+  });
+  const original = outcomeOf(plan, breaks('A', { atMs: 25_000 }));
+
+  const best = await shrinkFailingPlan(runner, original);
+
+  // 12 is the first multiple of 4 from the original seed on.
   t.deepEqual([best.rule, best.plan], ['A', { seed: 12, seconds: 3, nodes: 5, faults: ['delay'] }]);
 });
 
-test('shortening gives up within its budget, and does not wait for a spin again', async (t) => {
-  const asked: VirtualRunPlan[] = [];
-  const found = tried(plan, broken('A', 25_000));
-  t.equal(
-    await shrinkFailingPlan(
-      trying(() => false, asked),
-      found,
-    ),
-    found,
-  );
-  t.ok(asked.length > 16 && asked.length < 50, `${asked.length} runs`);
-  const spin = tried(plan, { ...broken('A', 25_000), ...ending('spin') });
-  t.equal(
-    await shrinkFailingPlan(
-      trying(() => broken('A', 1)),
-      spin,
-    ),
-    spin,
-  );
+test('if no simpler plan fails, shrinking stops at its budget and keeps the original', async (t) => {
+  const triedPlans: VirtualRunPlan[] = [];
+  const runner = createFakeRunner(() => clean, triedPlans);
+  const original = outcomeOf(plan, breaks('A', { atMs: 25_000 }));
+
+  const best = await shrinkFailingPlan(runner, original);
+
+  t.equal(best, original);
+  // Each simplification gets 16 seeds. The budget of 150,000 messages runs out during the third.
+  t.ok(triedPlans.length > 16 && triedPlans.length < 50, `${triedPlans.length} runs`);
 });
 
-test('a seed that gives another run the second time is reported with both', (t) => {
-  const first = tried(plan, { ...broken('Two leaders', 500), says: 'n1 and n2 lead term 2.' });
-  t.deepEqual(buildNondeterminismSections(first, first), []);
-  t.equal(buildNondeterminismSections(tried(plan), tried(plan, { messages: 1 })).length, 1);
-  const [{ heading, lines }] = buildNondeterminismSections(first, tried(plan));
+test('a run that ended in an endless loop is not shrunk, since each try would be slow', async (t) => {
+  const runner = createFakeRunner(() => breaks('A', { atMs: 1 }));
+  const original = outcomeOf(plan, {
+    ...breaks('A', { atMs: 25_000 }),
+    ending: { type: 'end', reason: 'spin' },
+  });
+
+  const best = await shrinkFailingPlan(runner, original);
+
+  t.equal(best, original);
+});
+
+test('shrinking rejects a run that fails sooner, but has far more messages', async (t) => {
+  const runner = createFakeRunner(({ nodes }) =>
+    nodes === 3
+      ? { ...breaks('A', { atMs: 5000 }), messages: 100_000 }
+      : { ...breaks('A', { atMs: 20_000 }), messages: 8000 },
+  );
+  const original = outcomeOf(plan, breaks('A', { atMs: 20_000 }));
+
+  const best = await shrinkFailingPlan(runner, original);
+
+  t.ok(best.messages <= 8000);
+});
+
+test('two runs of one seed get a warning if they differ, even only in their messages', (t) => {
+  const failed = outcomeOf(plan, breaks('Two leaders', { atMs: 500 }));
+  const withFewerMessages = outcomeOf(plan, { messages: 1 });
+
+  t.deepEqual(buildNondeterminismSections(failed, failed), []);
+  t.equal(buildNondeterminismSections(outcomeOf(plan), withFewerMessages).length, 1);
+  t.end();
+});
+
+test('the warning about two different runs of one seed describes both', (t) => {
+  const failed = outcomeOf(plan, {
+    ...breaks('Two leaders', { atMs: 500 }),
+    says: 'n1 and n2 lead term 2.',
+  });
+
+  const [{ heading, lines }] = buildNondeterminismSections(failed, outcomeOf(plan));
+
   t.equal(heading, 'Seed 10 did not give the same run twice');
+  // Other tests assert that this pattern is absent, so it must match the real warning.
   t.match(heading, unrepeated);
+  // "first,Two leaders, after 0.500 s and 6,000 messages. n1 and n2 lead term 2. second,Nothing
+  // was broken, after 30.000 s and 6,000 messages."
   t.match(lines.join(' '), /Two leaders, after 0\.500 s.*n1 and n2 lead.*Nothing was broken/);
   t.end();
 });
 
-test('a run that fails sooner is not simpler if it has far more messages', async (t) => {
-  const found = tried(plan, broken('A', 20_000));
-  const flooding = trying(({ nodes }) => ({
-    ...broken('A', nodes === 3 ? 5000 : 20_000),
-    messages: nodes === 3 ? 100_000 : 8000,
-  }));
-  t.ok((await shrinkFailingPlan(flooding, found)).messages <= 8000);
-});
-
-test('a run that is stopped for its memory hides nothing, and the lab is not blamed if it then ends well', async (t) => {
-  const stopped = { ...trouble, exitCode: null };
-  const tally = await searched(({ seed }) => seed === 11 && stopped, 30);
+test('if one run was stopped, the report begins with the total, and then tells why', async (t) => {
+  const tally = await search(({ seed }) => (seed === 11 ? stopped : clean), { runs: 30 });
+  // The report also needs a judge that has seen the stopped run. Its only event is on line 2.
   const { judge } = new Script();
-  judge.see({ ms: 0, ...trouble.ending, says: 'It needed too much.' }, 2);
+  judge.see({ ms: 0, ...stopped.ending, says: 'It needed too much.' }, 2);
+
+  const reportJson = JSON.stringify(summarizeSeedSearch(tally, judge, String));
+
+  // "1 of 30 runs could not be judged to the end, and no broken rule was found … The report below
+  // is about that run, which has seed 11. … It needed too much."
   t.match(
-    JSON.stringify(summarizeSeedSearch(tally, judge, String)),
+    reportJson,
     /^\[{"heading":"1 of 30 runs could not be judged to the end, and no broken rule.*seed 11.*needed too much/,
   );
-  const twice = JSON.stringify(buildNondeterminismSections(tried(plan, stopped), tried(plan)));
-  t.match(twice, /close to either limit/);
+});
+
+test('two different runs of one seed are blamed on the lab, unless we stopped one', (t) => {
+  // "A seed reproduces a run only if the lab uses no outside input."
   const blame = /outside input/;
-  t.doesNotMatch(twice, blame);
-  const unstopped = buildNondeterminismSections(tried(plan), tried(plan, { messages: 1 }));
-  t.match(JSON.stringify(unstopped), blame);
+
+  const ifStopped = buildNondeterminismSections(outcomeOf(plan, stopped), outcomeOf(plan));
+  const otherwise = buildNondeterminismSections(outcomeOf(plan), outcomeOf(plan, { messages: 1 }));
+
+  t.match(JSON.stringify(ifStopped), /a run that comes close to either limit might be stopped/);
+  t.doesNotMatch(JSON.stringify(ifStopped), blame);
+  t.match(JSON.stringify(otherwise), blame);
+  t.end();
 });

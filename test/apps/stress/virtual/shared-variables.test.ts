@@ -1,9 +1,12 @@
-// Which package variables the result of the tests of 2026 names.
+// The 2026 tests of MIT 6.5840 give each server a process, but `stress` runs all servers in one, so
+// they share their package variables. To warn about that, it finds those variables in Go source.
 
 import test from 'tape';
 import { listPackageVariables } from '../../../../apps/stress/virtual/shared-variables.ts';
 
-test('package variables are found with their lines, and nothing else is', (t) => {
+test('package variables are listed with their lines, but no locals, constants, or comments', (t) => {
+  // The traps are brackets in a rune and in a string, `var` in comments, the blank name `_`, and
+  // the key `leader` inside a value.
   const text = `package raft
 var a, b = 1, '{' // var inComment
 var _ Peer = &Raft{}
@@ -23,7 +26,10 @@ func f() {
 var local int
 }
 var last int`;
-  t.deepEqual(listPackageVariables([{ path: '/lab/raft.go', text }]), [
+
+  const variables = listPackageVariables([{ path: '/lab/raft.go', text }]);
+
+  t.deepEqual(variables, [
     'a (raft.go:2)',
     'b (raft.go:2)',
     'names (raft.go:8)',

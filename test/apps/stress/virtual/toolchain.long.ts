@@ -1,4 +1,6 @@
-// Where virtual time can't be trusted, the toolchain says why in one line.
+// Virtual time (a simulated clock for Go programs) needs a patch to Go's runtime.
+// `prepareVirtualToolchain` applies it, and then builds and runs a check program. If any of that
+// fails, it must refuse with one sentence that says why. These tests give it a fake `go`.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -13,23 +15,33 @@ import {
 import { replaceInFile, testLabFolder, scratchFolder } from '../command.ts';
 import { skipUnlessNewGo } from './new-go.ts';
 
-const goRoot = () => execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
+/** The folder of the installed Go, whose runtime the patch fits. */
+const findRealGoRoot = () => execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
 
-/** With a script in the place of Go. Its `build` writes a script with the text `check`, or fails without one. */
-async function refusal(
+/**
+ * Prepares the toolchain with a shell script in the place of `go`. Returns the refusal, or 'none'.
+ *
+ * - `version` is what `go version` reports.
+ * - `goRoot` is where `go env` says that the source of the runtime is.
+ * - `check` is a shell command that `go build` delivers as the check program. Without one, the
+ *   build fails with the error "undefined: g".
+ */
+async function findRefusal(
   t: Test,
-  { version = '1.30', source = '', check = '', platform = process.platform },
+  { version = '1.30', goRoot = '', check = '', platform = process.platform },
 ) {
   const folder = scratchFolder(t);
   writeFileSync(join(folder, 'check'), `#!/bin/sh\n${check}\n`, { mode: 0o755 });
+  // In `go build -tags=… -overlay=… -o <output>`, the output is $5.
   const build = check
     ? `cp '${folder}/check' "$5"`
     : `printf '# runtime\\nundefined: g\\nmore\\n'; exit 1`;
   writeFileSync(
     join(folder, 'go'),
-    `#!/bin/sh\ncase $1 in version) echo go${version};; env) echo '${source}';; build) ${build};; esac\n`,
+    `#!/bin/sh\ncase $1 in version) echo go${version};; env) echo '${goRoot}';; build) ${build};; esac\n`,
     { mode: 0o755 },
   );
+
   const { PATH } = process.env;
   process.env.PATH = `${folder}${delimiter}${PATH}`;
   try {
@@ -43,52 +55,86 @@ async function refusal(
   }
 }
 
-test('Windows and an old Go have no virtual time', async (t) => {
-  t.match(await refusal(t, { platform: 'win32' }), /^Virtual time needs .*WSL\.$/);
-  t.match(
-    await refusal(t, { version: '1.21.5' }),
-    /^Virtual time needs .*1\.22 or later.* Go 1\.21\.$/,
-  );
+test('Windows is refused', async (t) => {
+  const refusal = await findRefusal(t, { platform: 'win32' });
+
+  // "Virtual time needs Linux, macOS, or WSL."
+  t.match(refusal, /^Virtual time needs .*WSL\.$/);
 });
 
-test('a Go that the patch does not fit is refused', skipUnlessNewGo, async (t) => {
-  const source = scratchFolder(t);
-  t.match(
-    await refusal(t, { source }),
-    /^Virtual time needs a patch .*runtime2\.go has unexpected contents\.$/,
-  );
+test('a Go before 1.22 is refused', async (t) => {
+  const refusal = await findRefusal(t, { version: '1.21.5' });
 
-  mkdirSync(join(source, 'src/runtime'), { recursive: true });
-  for (const file of ['runtime2.go', 'proc.go'])
-    cpSync(join(goRoot(), 'src/runtime', file), join(source, 'src/runtime', file));
-  replaceInFile(join(source, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
-  t.match(
-    await refusal(t, { source }),
-    /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/,
-  );
+  // "Virtual time needs Go 1.22 or later, but you have Go 1.21."
+  t.match(refusal, /^Virtual time needs .*1\.22 or later.* Go 1\.21\.$/);
+});
 
-  t.match(
-    await refusal(t, { source: goRoot() }),
-    /^Virtual time needs a patch .*Go 1\.30: undefined: g\.$/,
-  );
+test("a Go without the runtime's source is refused", skipUnlessNewGo, async (t) => {
+  const emptyFolder = scratchFolder(t);
+
+  const refusal = await findRefusal(t, { goRoot: emptyFolder });
+
+  // "Virtual time needs a patch to Go's runtime, and that patch does not work with Go 1.30: Go's
+  // file runtime/runtime2.go has unexpected contents."
+  t.match(refusal, /^Virtual time needs a patch .*runtime2\.go has unexpected contents\.$/);
 });
 
 test(
-  'a Go is trusted only if the seed, and nothing else, decides a run',
+  'a Go whose runtime lacks a line that the patch needs is refused',
   skipUnlessNewGo,
   async (t) => {
-    const source = goRoot();
-    t.equal(await refusal(t, { source, check: 'echo $RAFT_SEED' }), 'none');
-    for (const check of [
-      'echo $$',
-      'echo same',
-      'echo $RAFT_SEED$CHECK_PRINTS',
-      'echo $RAFT_SEED; exit 2',
-    ])
-      t.match(
-        await refusal(t, { source, check }),
-        /the same seed does not always produce the same run\.$/,
-        check,
-      );
+    // Copy the first files that are patched. In proc.go, the patch looks for `newg.startpc =`.
+    const goRoot = scratchFolder(t);
+    mkdirSync(join(goRoot, 'src/runtime'), { recursive: true });
+    for (const file of ['runtime2.go', 'proc.go']) {
+      cpSync(join(findRealGoRoot(), 'src/runtime', file), join(goRoot, 'src/runtime', file));
+    }
+    replaceInFile(join(goRoot, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
+
+    const refusal = await findRefusal(t, { goRoot });
+
+    // "Virtual time needs a patch … Go's file runtime/proc.go has unexpected contents."
+    t.match(refusal, /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/);
+  },
+);
+
+test(
+  "if the patched runtime doesn't compile, the refusal has the first error",
+  skipUnlessNewGo,
+  async (t) => {
+    const refusal = await findRefusal(t, { goRoot: findRealGoRoot() });
+
+    // "Virtual time needs a patch … does not work with Go 1.30: undefined: g."
+    t.match(refusal, /^Virtual time needs a patch .*Go 1\.30: undefined: g\.$/);
+  },
+);
+
+test(
+  "a Go is accepted if the check's output depends on the seed alone",
+  skipUnlessNewGo,
+  async (t) => {
+    const refusal = await findRefusal(t, { goRoot: findRealGoRoot(), check: 'echo $RAFT_SEED' });
+
+    t.equal(refusal, 'none');
+  },
+);
+
+test(
+  "a Go is refused if the check fails, or the seed doesn't decide its output",
+  skipUnlessNewGo,
+  async (t) => {
+    const goRoot = findRealGoRoot();
+    const badChecks = {
+      'the output differs in each process': 'echo $$',
+      'the output ignores the seed': 'echo same',
+      'the output depends on whether the program prints': 'echo $RAFT_SEED$CHECK_PRINTS',
+      'the output is right, but the program fails': 'echo $RAFT_SEED; exit 2',
+    };
+
+    for (const [flaw, check] of Object.entries(badChecks)) {
+      const refusal = await findRefusal(t, { goRoot, check });
+
+      t.match(refusal, /the same seed does not always produce the same run\.$/, flaw);
+    }
   },
 );

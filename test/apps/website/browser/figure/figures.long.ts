@@ -1,15 +1,18 @@
-// The notebook in a real browser: what a reader can do with a run in a lesson.
+// What a reader can do with a figure (an interactive run in a lesson), in a real browser. A figure
+// shows a recorded run, its "story", until the reader takes over with a move such as `crash A`.
+// In each test, `live` is the page's first figure, and its part `.story` is the caption. The option
+// `moves: true` turns animations on.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { chapter as voting } from '../../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { database } from '../../../../../chapters/13-database/database.ts';
 import { formatTraceUnchecked } from '../../../../../lib/trace/format.ts';
 import { parseRunAddress } from '../../../../../apps/website/browser/run/address.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import { packageRoot } from '../../../../../lib/root.ts';
+import { chapterNamed } from '../../../../support.ts';
 import {
   goToStep,
   clickMove,
@@ -25,29 +28,42 @@ import {
   visit,
 } from '../in-browser.ts';
 
-const lesson = 'chapters/03-voting/index.html';
+/**
+ * In this lesson's first figure, A and B become candidates in the same term. A question asks
+ * whether C votes for both. C votes only for A, which wins.
+ */
+const votingLesson = 'chapters/03-voting/index.html';
+
+/** At this step of that figure, the election is over, and A is the leader. */
+const stepWhereALeads = 12;
 
 visit(
-  'Play stops at a question, and the run shows whether the answer was right',
-  { address: lesson, moves: true },
+  'Play stops at a question, and the caption says whether the answer was right',
+  { address: votingLesson, moves: true },
   async (t, live) => {
-    const story = live.locator('.story');
+    const caption = live.locator('.story');
+
     await goToStep(live, 0);
     await pressButton(live, 'One step forward');
     t.equal(await roleOf(live, 'A'), 'candidate');
+
+    // The question appears, and Pause turns back into Play.
     await goToStep(live, 2);
     await pressButton(live, 'Play');
     await live.getByRole('group', { name: 'Your answer' }).waitFor();
     await live.getByRole('button', { name: 'Play' }).waitFor();
-    await pressButton(story, 'Yes');
+
+    await pressButton(caption, 'Yes');
     t.match(
-      await story.innerText(),
+      await caption.innerText(),
       /Not quite\. If C could change its vote, both A and B would count it\. The answer: No\. C votes for A and refuses B\./,
     );
+
+    // Going back and forward asks the question again.
     await pressButton(live, 'One step back');
     await pressButton(live, 'One step forward');
-    await pressButton(story, 'No');
-    t.match(await story.innerText(), /Right: No\. C votes for A/);
+    await pressButton(caption, 'No');
+    t.match(await caption.innerText(), /Right: No\. C votes for A/);
   },
 );
 
@@ -55,225 +71,294 @@ visit(
   'a click on a node answers a question',
   'traces/03-voting/clean-election.html#step-2',
   async (t, live) => {
+    // The next step has a question whose answer is the node A.
     await pressButton(live, 'One step forward');
+
     await live.locator('.node[data-target="A"]').click();
+
     t.match(await live.locator('.story').innerText(), /Right: A\./);
   },
 );
 
 visit(
-  'on any screen, one button leads from a move back to the story',
-  lesson,
+  'on a laptop and a phone, "Back to the story" returns to the step before the first move',
+  votingLesson,
   async (t, live, page) => {
     for (const screen of screens) {
       await page.setViewportSize(screen);
-      await goToStep(live, 12);
+      await goToStep(live, stepWhereALeads);
       await clickMove(live, 'crash A');
       await pressButton(live, 'One step forward');
+
       await pressButton(live, 'Back to the story');
-      t.deepEqual([await readShownStep(live), await roleOf(live, 'A')], [12, 'leader']);
+
+      t.deepEqual(
+        [await readShownStep(live), await roleOf(live, 'A')],
+        [stepWhereALeads, 'leader'],
+      );
     }
   },
 );
 
-const [askedAtOnce] = chapters.flatMap((chapter) =>
+/** The page of some run that has a question about its very first step. */
+const [pageWithOpeningQuestion] = chapters.flatMap((chapter) =>
   chapter.scenarios
     .filter((scenario) => playLiveRun(createLiveRun(chapter, scenario)).trace.steps[0]?.question)
     .map(({ name }) => `traces/${chapter.name}/${name}.html#step-0`),
 );
 
-visit('a reader is asked even before the first step', askedAtOnce, async (t, live) => {
-  await pressButton(live, 'Play');
-  await live.locator('.choices button').first().click();
-  t.match(await live.locator('header').innerText(), /step 1 of/);
-});
+visit(
+  'Play also stops at a question about the first step',
+  pageWithOpeningQuestion,
+  async (t, live) => {
+    await pressButton(live, 'Play');
+
+    await live.locator('.choices button').first().click();
+
+    t.match(await live.locator('header').innerText(), /step 1 of/, 'the answer reveals that step');
+  },
+);
 
 visit(
-  'what breaks without a rule opens as a run in the lesson',
+  'a link to what breaks without a rule opens a run in the lesson, which plays to its outcome',
   'chapters/01-roles/index.html',
   async (t, _, page) => {
     await openWhatBreaks(page, 'what-breaks.html#send-heartbeats');
-    const live = page.locator('.broken-run .live');
-    await pressButton(live, 'Play');
-    await live.getByLabel('Speed').selectOption('20');
-    t.match(await live.getByText('In the end').innerText(), /lead/);
+    const brokenRun = page.locator('.broken-run .live');
+
+    await pressButton(brokenRun, 'Play');
+    await brokenRun.getByLabel('Speed').selectOption('20');
+
+    // "In the end: the leader E stopped leading, although there was no new fault."
+    t.match(await brokenRun.getByText('In the end').innerText(), /stopped leading/);
   },
 );
 
+// Chapter 2 begins with "Two leaders at once", a figure that it borrows from chapter 1. Its second
+// figure, "The newer term wins", is its own. The run fresh-3 is "A fresh cluster of 3".
 visit(
   "a link opens in a figure of the lesson's own chapter, unless it was made in a borrowed one",
   'chapters/02-terms/index.html#run=fresh-3&step=0',
-  async (t, borrowed, page) => {
-    const titles = async () => {
+  async (t, borrowedFigure, page) => {
+    async function readFirstTwoTitles() {
       await waitForFigures(page);
-      return (await page.locator('.live header strong').allInnerTexts()).slice(0, 2);
-    };
-    t.deepEqual(await titles(), ['Two leaders at once', 'A fresh cluster of 3']);
-    await chooseFromShareMenu(borrowed);
+      const titles = await page.locator('.live header strong').allInnerTexts();
+      return titles.slice(0, 2);
+    }
+
+    t.deepEqual(await readFirstTwoTitles(), ['Two leaders at once', 'A fresh cluster of 3']);
+
+    // Copy a link from the borrowed figure, and change only its run.
+    await chooseFromShareMenu(borrowedFigure);
     const link = await page.evaluate<string>('navigator.clipboard.readText()');
     await page.goto('about:blank');
     await page.goto(link.replace('two-leaders', 'fresh-3'));
-    t.deepEqual(await titles(), ['A fresh cluster of 3', 'The newer term wins']);
-    t.equal(await page.getByRole('alert').count(), 0);
+
+    t.deepEqual(await readFirstTwoTitles(), ['A fresh cluster of 3', 'The newer term wins']);
+    t.equal(await page.getByRole('alert').count(), 0, 'there is no complaint about the link');
   },
 );
 
 visit(
-  'a link that was cut off says so',
-  `${lesson}#run=one-vote-a-term&step=12&up-to=10&moves=%5B%7B%22ty`,
+  'a link that was cut off in the middle of its moves gets an alert',
+  // Decoded, it ends with `moves=[{"ty`.
+  `${votingLesson}#run=one-vote-a-term&step=12&up-to=10&moves=%5B%7B%22ty`,
   async (t, _, page) => {
-    t.match(await page.getByRole('alert').innerText(), /incomplete/);
+    t.match(await page.getByRole('alert').innerText(), /This link is incomplete or damaged/);
   },
 );
 
 visit(
-  'a released link to the first page still opens its moment',
+  'a link to the first page from an earlier release still opens its run at its step',
   'index.html#run=two-leaders&step=12',
   async (t, _, page) => {
     const header = page.locator('.figure header', { hasText: 'Two leaders at once' });
+
     t.match(await header.innerText(), /step 12 of/);
   },
 );
 
-visit('a reader crashes the leader, and another one is elected', lesson, async (t, live) => {
-  await goToStep(live, 12);
-  await clickMove(live, 'crash A');
-  t.equal(await roleOf(live, 'A'), 'down');
-  const leader = live.locator('.target.leader');
-  for (let step = 0; step < 60 && (await leader.count()) === 0; step++) {
-    await pressButton(live, 'One step forward');
-  }
-  t.equal(await leader.count(), 1);
-  await pressButton(live, 'Undo');
-  t.equal(await roleOf(live, 'A'), 'leader');
-});
+visit(
+  'a reader crashes the leader, sees another one elected, and undoes it',
+  votingLesson,
+  async (t, live) => {
+    await goToStep(live, stepWhereALeads);
+    await clickMove(live, 'crash A');
+    t.equal(await roleOf(live, 'A'), 'down');
 
-stay('a reader splits the network and heals it', async (t, live) => {
-  await goToStep(live, 12);
+    const leader = live.locator('.target.leader');
+    for (let step = 0; step < 60 && (await leader.count()) === 0; step++) {
+      await pressButton(live, 'One step forward');
+    }
+    t.equal(await leader.count(), 1);
+
+    await pressButton(live, 'Undo');
+    t.equal(await roleOf(live, 'A'), 'leader');
+  },
+);
+
+// This test inherits the voting lesson, in which the crash of A has been undone.
+stay('a split network is drawn with a crack, which healing removes', async (t, live) => {
+  await goToStep(live, stepWhereALeads);
+
   await clickMove(live, 'cut A');
   t.equal(await live.locator('.crack').count(), 1);
+
   await clickMove(live, 'heal');
   t.equal(await live.locator('.crack').count(), 0);
 });
 
-stay('a run that has come to rest says where the cluster stands', async (t, live) => {
+// This test inherits a cluster in which A leads term 1, and the network has been healed.
+stay('once nothing more changes, the caption says where the cluster stands', async (t, live) => {
   await clickMove(live, 'crash B');
   await clickMove(live, 'crash C');
+
   await pressButton(live, 'Next');
+
   t.match(await live.locator('.story').innerText(), /stands: A leads term 1\. B and C are down\./);
 });
 
 visit(
-  'a switch says that it leaves moves behind, and Undo brings them back',
+  "flipping a rule's switch discards the reader's moves with a notice, and Undo brings them back",
   'chapters/02-terms/index.html',
   async (t, _, page) => {
-    const live = page.locator('.live:has(.invitation [role=switch])').first();
-    await live.getByRole('switch').click();
-    t.doesNotMatch(await live.locator('.story').innerText(), /without your moves/);
-    await clickMove(live, 'crash C');
-    await live.getByRole('switch').click();
-    t.match(await live.locator('.story').innerText(), /without your moves/);
-    await pressButton(live, 'Undo');
-    t.equal(await roleOf(live, 'C'), 'down');
+    const figure = page.locator('.live:has(.invitation [role=switch])').first();
+    const caption = figure.locator('.story');
+    // "The switch took you back to the story, without your moves. Press Undo to get them back."
+    const notice = /without your moves/;
+
+    await figure.getByRole('switch').click();
+    t.doesNotMatch(await caption.innerText(), notice, 'there were no moves to discard');
+
+    await clickMove(figure, 'crash C');
+    await figure.getByRole('switch').click();
+    t.match(await caption.innerText(), notice);
+
+    await pressButton(figure, 'Undo');
+    t.equal(await roleOf(figure, 'C'), 'down');
   },
 );
 
-visit('without a condition, the right property turns red', lesson, async (t, live) => {
-  await goToStep(live, 3);
-  await live.getByRole('switch', { name: 'has not voted for another' }).click();
-  await goToStep(live, 12);
-  const broken = await live.locator('.properties .broken').allTextContents();
-  t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
-  await live.getByRole('button', { name: 'step 8', exact: true }).click();
-  t.match((await live.locator('header').textContent()) ?? '', /step 8 of/);
-});
+visit(
+  'if nodes may vote twice, two properties are marked as broken',
+  votingLesson,
+  async (t, live) => {
+    await goToStep(live, 3);
+    await live.getByRole('switch', { name: 'has not voted for another' }).click();
+    await goToStep(live, 12);
 
-visit('a search finds a run that breaks something, and opens it', lesson, async (t, live) => {
-  await goToStep(live, 3);
-  await live
-    .getByLabel('Switch off a rule')
-    .selectOption('grant-vote / has not voted for another candidate this term');
-  await pressButton(live, 'Find the shortest run');
-  await pressButton(live, 'Show the run');
-  const broken = await live.locator('.properties .broken').allTextContents();
-  t.deepEqual(broken, ['✗ One vote per term']);
-});
+    const broken = await live.locator('.properties .broken').allTextContents();
+    t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
+
+    // The step at which a property broke is a button that leads there.
+    await live.getByRole('button', { name: 'step 8', exact: true }).click();
+    t.match((await live.locator('header').textContent()) ?? '', /step 8 of/);
+  },
+);
 
 visit(
-  'an address opens the same moment in another browser',
-  lesson,
+  'if nodes may vote twice, a search finds and opens a run in which one does',
+  votingLesson,
+  async (t, live) => {
+    await goToStep(live, 3);
+    await live
+      .getByLabel('Switch off a rule')
+      .selectOption('grant-vote / has not voted for another candidate this term');
+
+    await pressButton(live, 'Find the shortest run');
+    await pressButton(live, 'Show the run');
+
+    // The shortest run ends at the second vote, before there are two leaders.
+    const broken = await live.locator('.properties .broken').allTextContents();
+    t.deepEqual(broken, ['✗ One vote per term']);
+  },
+);
+
+visit(
+  "a shared address shows the same nodes in another browser, with the reader's move",
+  votingLesson,
   async (t, live, page, { browser }) => {
-    await goToStep(live, 12);
+    await goToStep(live, stepWhereALeads);
     await clickMove(live, 'crash A');
     await chooseFromShareMenu(live);
-    const other = await browser.newPage();
-    await other.goto(page.url());
-    await other.locator('.node').first().waitFor();
-    t.deepEqual(await describeNodesIn(other.locator('.live').first()), await describeNodesIn(live));
-    await other.close();
+
+    const otherPage = await browser.newPage();
+    await otherPage.goto(page.url());
+    await otherPage.locator('.node').first().waitFor();
+
+    const otherFigure = otherPage.locator('.live').first();
+    t.deepEqual(await describeNodesIn(otherFigure), await describeNodesIn(live));
+    await otherPage.close();
   },
 );
 
 visit(
-  'a saved run has the same bytes as its replay in Node, and opens again',
-  lesson,
+  'a saved run equals its replay in Node, and opens in the figure and in the terminal',
+  votingLesson,
   async (t, live, page) => {
-    await goToStep(live, 12);
+    // Save a run of 14 steps: 12 from the story, the crash, and one more.
+    await goToStep(live, stepWhereALeads);
     await clickMove(live, 'crash A');
     await pressButton(live, 'One step forward');
     await chooseFromShareMenu(live);
-    const [saved] = await Promise.all([
+    const [download] = await Promise.all([
       page.waitForEvent('download'),
       pressButton(live, 'Save this run'),
     ]);
-    const file = await saved.path();
-    const place = parseRunAddress(new URL(page.url()).hash.slice(1), voting);
-    t.equal(
-      readFileSync(file, 'utf8'),
-      place && formatTraceUnchecked(playLiveRun(place.live).trace),
-    );
+    const file = await download.path();
+
+    const address = new URL(page.url()).hash.slice(1);
+    const position = parseRunAddress(address, chapterNamed('03-voting'));
+    const replayedTrace = position && formatTraceUnchecked(playLiveRun(position.live).trace);
+    t.equal(readFileSync(file, 'utf8'), replayedTrace);
+
     await live.getByLabel('Open').setInputFiles(file);
     await live.getByText('step 0 of 14').waitFor();
     await pressButton(live, 'Share');
     t.deepEqual(
       await live.locator('.ways button').allInnerTexts(),
       ['Download this picture (SVG)', 'Download for slides (PNG)'],
-      'a link would lead to another run',
+      "Share offers no link, because a link can't contain the file",
     );
+
     const args = ['--import', 'tsx', 'chapters/03-voting/run.ts', '--trace', file];
     const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    t.deepEqual([status, stdout.includes('14')], [0, true], 'the terminal opens it, too');
+    t.deepEqual([status, stdout.includes('14')], [0, true], 'the terminal shows the 14 steps');
   },
 );
 
 visit(
-  'a real cluster can be watched, and then continues as a simulation',
+  "a figure shows the states of a real cluster, and a reader's move continues it as a simulation",
   { address: 'chapters/13-database/index.html', hasOwnPage: true },
   async (t, live, page) => {
-    const { init } = database;
+    // Answer in the place of a cluster on the reader's machine. A node that is down is null.
     const states = {
       A: null,
-      B: { ...init('B', ['A', 'C']), role: 'leader' },
-      C: init('C', ['A', 'B']),
+      B: { ...database.init('B', ['A', 'C']), role: 'leader' },
+      C: database.init('C', ['A', 'B']),
     };
     await page.route('http://localhost:8008/', (route) =>
       route.fulfill({ json: states, headers: { 'Access-Control-Allow-Origin': '*' } }),
     );
+
     await pressButton(live, 'Details');
     await pressButton(live, 'Watch a real cluster');
     await live.locator('.target.down').waitFor();
     t.deepEqual([await roleOf(live, 'A'), await roleOf(live, 'B')], ['down', 'leader']);
+
     await clickMove(live, 'restart A');
     t.equal(await roleOf(live, 'A'), 'follower');
   },
 );
 
 visit(
-  'what a reader does is not undone by a real cluster that answers at that moment',
+  "a real cluster's answer is ignored if it arrives just after the reader has taken a step",
   'chapters/13-database/index.html',
   async (t, live, page) => {
-    const before = await describeNodesIn(live);
-    const isAsked = page.evaluate(`new Promise((isAsked) => {
+    const nodesBefore = await describeNodesIn(live);
+    // Replace fetch with one that answers right after the next click, with a cluster of only one
+    // node. This promise resolves as soon as the page calls it.
+    const requestStarted = page.evaluate(`new Promise((isAsked) => {
       const answer = { text: async () => '{ "A": null }' };
       window.fetch = () => {
         isAsked();
@@ -284,27 +369,40 @@ visit(
     })`);
     await pressButton(live, 'Details');
     await pressButton(live, 'Watch a real cluster');
-    await isAsked;
+    await requestStarted;
+
+    // This click releases the answer. Give the page a moment to handle it.
     await pressButton(live, 'One step forward');
     await page.evaluate('new Promise((resolve) => setTimeout(resolve, 10))');
-    t.equal((await describeNodesIn(live)).length, before.length, 'the recorded run is still there');
+
+    const nodesAfter = await describeNodesIn(live);
+    t.equal(nodesAfter.length, nodesBefore.length, 'the recorded run is still there');
   },
 );
 
 visit(
-  'the website is stored only if the reader asks, and then everything works without a network',
+  'an offline copy is saved only on request, works without a network, and can be removed',
   { address: 'index.html', hasOwnPage: true },
   async (t, live, page, { address }) => {
-    const stored = () => page.evaluate('caches.keys()');
-    await page.getByRole('button', { name: 'Lessons' }).click();
-    const save = page.getByRole('button', { name: 'Save for offline use' });
-    await save.waitFor();
-    t.deepEqual(await page.evaluate('navigator.serviceWorker.getRegistrations()'), []);
-    await save.click();
-    await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
-    t.deepEqual(await stored(), ['raft-notebook']);
+    const listCaches = () => page.evaluate('caches.keys()');
+    const openMenu = () => page.getByRole('button', { name: 'Lessons' }).click();
+    const saveButton = page.getByRole('button', { name: 'Save for offline use' });
+    async function saveOfflineCopy() {
+      await saveButton.click();
+      await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
+    }
+
+    await openMenu();
+    await saveButton.waitFor();
+    const serviceWorkers = await page.evaluate('navigator.serviceWorker.getRegistrations()');
+    t.deepEqual(serviceWorkers, [], 'nothing is installed before the reader asks');
+
+    await saveOfflineCopy();
+    t.deepEqual(await listCaches(), ['raft-notebook']);
+
+    // A lesson, a challenge, and the workshop (the editor for exercises) all work offline.
     await page.context().setOffline(true);
-    await page.goto(address + lesson);
+    await page.goto(address + votingLesson);
     await goToStep(live, 0);
     await pressButton(live, 'One step forward');
     t.equal(await roleOf(live, 'A'), 'candidate');
@@ -312,62 +410,81 @@ visit(
     await clickMove(live, 'timeout A');
     await page.goto(`${address}chapters/04-replication/exercise.ts.html`);
     await page.locator('.cm-content').waitFor();
-    // The workshop may still be loading its checker, which fails with neither a copy nor a network.
+
+    // Go online before removing the copy: the workshop may still be loading its checker, which
+    // fails with neither a copy nor a network.
     await page.context().setOffline(false);
-    await page.getByRole('button', { name: 'Lessons' }).click();
+    await openMenu();
     await page.getByRole('button', { name: 'Remove the offline copy' }).click();
-    await save.waitFor();
+    await saveButton.waitFor();
     await page.evaluate(`fetch('${address}index.html').then((response) => response.text())`);
-    t.deepEqual(await stored(), [], 'what the open page loads afterward is not stored, either');
-    await save.click();
-    await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
-    t.ok(
-      await page.evaluate(`caches.match('${address + lesson}').then(Boolean)`),
-      'it can be saved again',
+    t.deepEqual(await listCaches(), [], 'the copy is gone, and a later fetch stores nothing');
+
+    await saveOfflineCopy();
+    const hasLesson = await page.evaluate(
+      `caches.match('${address + votingLesson}').then(Boolean)`,
     );
+    t.ok(hasLesson, 'the copy can be saved again');
   },
 );
 
 visit(
-  'a lesson loads the runs of its own figures, and another one only for a link to it',
+  'a lesson loads only the runs of the chapters that it shows, and any other run on demand',
   { address: 'about:blank', hasOwnPage: true },
   async (t, _, page, { address }) => {
     const scripts = [];
-    const read = (response) => response.url().endsWith('.js') && scripts.push(response.text());
-    page.on('response', read);
+    function collectScript(response) {
+      if (response.url().endsWith('.js')) scripts.push(response.text());
+    }
+
+    page.on('response', collectScript);
     await page.goto(`${address}chapters/11-membership/index.html`);
     await waitForFigures(page);
     // A script that is still being read when the page closes would be an unhandled rejection.
-    page.off('response', read);
+    page.off('response', collectScript);
+
+    // In the minified code, each run has a text such as `name:"machine-replaced"`.
     const code = (await Promise.all(scripts)).join();
-    const loaded = chapters.filter(({ scenarios }) =>
+    const loadedChapters = chapters.filter(({ scenarios }) =>
       scenarios.every(({ name }) => code.includes(`name:"${name}"`)),
     );
     t.deepEqual(
-      loaded.map(({ name }) => name),
+      loadedChapters.map(({ name }) => name),
       ['10-snapshots', '11-membership'],
+      'the lesson loads its own chapter, and the one from which it borrows its first figure',
     );
+
+    // "behind" is a run from the tests of chapter 9, not from its lesson. A link still opens it.
+    const { testScenarios } = chapterNamed('09-clients');
+    const { title } = testScenarios.find(({ name }) => name === 'behind');
     await page.goto(`${address}chapters/09-clients/index.html#run=behind&step=1`);
-    const { title } = chapters[8].testScenarios.find(({ name }) => name === 'behind');
     await page.locator('.live header', { hasText: title }).waitFor();
   },
 );
 
-visit('a log of a real cluster opens, also gzipped', lesson, async (t, live, page) => {
-  const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
-  await pressButton(live, 'Details');
-  await live.locator('input[type=file]').setInputFiles(file);
-  const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });
-  await log.getByText('Broken: Election Safety').waitFor();
-  await pressButton(log, 'Forward');
-  t.ok(await log.getByText('step 1 of 14').isVisible());
-});
+visit(
+  "a figure opens a gzipped log from etcd, and steps through the log's violation",
+  votingLesson,
+  async (t, live, page) => {
+    const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
+    const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });
+
+    await pressButton(live, 'Details');
+    await live.locator('input[type=file]').setInputFiles(file);
+    await log.getByText('Broken: Election Safety').waitFor();
+    await pressButton(log, 'Forward');
+
+    t.ok(await log.getByText('step 1 of 14').isVisible());
+  },
+);
 
 visit(
-  'in a chapter without rules of its own, a rule links to its code in the earlier one',
+  'in a chapter without rules of its own, a rule links to its code in an earlier chapter',
   'chapters/14-operations/index.html',
   async (t, live) => {
     await pressButton(live, 'Details');
+
+    // "../../traces/11-membership/protocol.html#code-count-acknowledgment"
     const link = live.locator('.rules a[href*="#code-"]').first();
     t.match(await link.getAttribute('href'), /traces\/11-membership\/protocol\.html#code-/);
   },

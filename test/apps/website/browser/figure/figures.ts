@@ -1,4 +1,5 @@
-// The figures of the lessons, as their pages set them up.
+// Sets up the figures (the interactive runs in the lessons) as their pages do, but without a
+// browser. A figure may have an experiment (its `invitation`), or a switch that turns a rule off.
 
 import { parseFigureMarker } from '../../../../../apps/website/browser/figure/marker.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
@@ -8,44 +9,59 @@ import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { logOf } from '../../../../../lib/node/log.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 
-export const figuresOf = (lesson: string) =>
-  Promise.all(
-    [...readPackageFile(lessonFile(lesson)).matchAll(/^<!-- picture: (.+) -->$/gm)].map(
-      async ([, argument]) => {
-        const marker = parseFigureMarker(argument);
-        const [run, folder = lesson] = marker.run.split('/').reverse();
-        const chapter = chapters.find(({ name }) => name === folder);
-        const live = createLiveRun(
-          chapter,
-          chapter.scenarios.find(({ name }) => name === run),
-        );
-        const original = { live, step: playLiveRun(live).points[0].step };
-        const { invitations, switches } = await invitationsIn(folder);
-        return {
-          name: `${folder}/${run}`,
-          marker: { ...marker, rule: switches[run] },
-          original,
-          invitation: invitations[run],
-        };
-      },
-    ),
-  );
+/** In a lesson's Markdown, each figure begins with a line such as `<!-- picture: late-vote -->`. */
+const markerLine = /^<!-- picture: (.+) -->$/gm;
 
-export const allFigures = async () =>
-  (await Promise.all([...chapters.map(({ name }) => name), 'overview'].map(figuresOf))).flat();
+async function createFigure(lesson: string, markerText: string) {
+  const marker = parseFigureMarker(markerText);
+  // A run of another chapter has that chapter in its name: `01-roles/two-leaders`.
+  const [run, chapterName = lesson] = marker.run.split('/').reverse();
+  const chapter = chapters.find(({ name }) => name === chapterName);
+  const scenario = chapter.scenarios.find(({ name }) => name === run);
 
-/** A reader gives up on an experiment or a switch that takes more moves and presses of Next. */
+  // The figure opens at the run's first turning point, the first step with a caption.
+  const live = createLiveRun(chapter, scenario);
+  const original = { live, step: playLiveRun(live).points[0].step };
+
+  const { invitations, switches } = await invitationsIn(chapterName);
+  return {
+    name: `${chapterName}/${run}`,
+    marker: { ...marker, rule: switches[run] },
+    original,
+    invitation: invitations[run],
+  };
+}
+
+/** The figures of a lesson such as `03-voting`, in the order of the page. */
+export function figuresOf(lesson: string) {
+  const markers = [...readPackageFile(lessonFile(lesson)).matchAll(markerLine)];
+  return Promise.all(markers.map(([, markerText]) => createFigure(lesson, markerText)));
+}
+
+export async function allFigures() {
+  const lessons = [...chapters.map(({ name }) => name), 'overview'];
+  return (await Promise.all(lessons.map(figuresOf))).flat();
+}
+
+/** An experiment or a switch must show its result within this many moves and presses of Next. */
 export const maxPresses = 6;
 
-/** What these words tell a reader to click right now. */
-export function clickIn(words: string) {
-  const [, node, label] = /^Click (\w).* choose “(.+?)\.”/.exec(words) ?? [];
+/**
+ * Reads the click that a prompt asks for, if any. For `Click C and choose “Time out.”`, it returns
+ * the node "C" and the label "Time out".
+ */
+export function clickIn(prompt: string) {
+  const [, node, label] = /^Click (\w).* choose “(.+?)\.”/.exec(prompt) ?? [];
   return node && { node, label };
 }
 
-/** Whether a leader has just committed up to an entry from an earlier term, which is the bug of chapters 4 and 5. */
-export function commitsOldEntry({ lastStep: happened, before, world }) {
-  const [was, is] = [before, world].map(({ states }) => states[happened?.node]);
-  if (is?.role !== 'leader' || !(is.commitIndex > was.commitIndex)) return false;
-  return logOf(is).termAt(is.commitIndex) < is.currentTerm;
+/**
+ * Whether, in the step before this moment, a leader has committed up to an entry from an earlier
+ * term. That is the bug of the rules in chapters 4 and 5.
+ */
+export function commitsOldEntry({ lastStep, before, world }) {
+  const oldState = before.states[lastStep?.node];
+  const state = world.states[lastStep?.node];
+  const hasLeaderCommitted = state?.role === 'leader' && state.commitIndex > oldState.commitIndex;
+  return hasLeaderCommitted && logOf(state).termAt(state.commitIndex) < state.currentTerm;
 }

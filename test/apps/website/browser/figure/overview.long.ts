@@ -1,25 +1,34 @@
-// The live figure of the overview.
+// The overview, a page that sums up Raft, has one figure (an interactive run of a cluster). These
+// tests open it in a real browser.
 
 import { waitForFigures, sliderOf, readShownStep, visit } from '../in-browser.ts';
 
 const overview = 'chapters/overview/index.html';
 
-visit("the overview's figure ends with x=1 on C", overview, async (t, _, page) => {
-  await waitForFigures(page);
-  const live = page.locator('.live');
-  await sliderOf(live).press('End');
-  await live.getByText('Now all three logs have it').first().waitFor();
-  await page.waitForTimeout(1500);
+visit(
+  "at the end of the overview's figure, C's log has the entry x=1",
+  overview,
+  async (t, _, page) => {
+    await waitForFigures(page);
+    const figure = page.locator('.live');
 
-  t.match(await live.ariaSnapshot(), /Log of C: x=1/);
-});
+    await sliderOf(figure).press('End');
+    await figure.getByText('Now all three logs have it').first().waitFor();
+    // Let the picture settle.
+    await page.waitForTimeout(1500);
+
+    t.match(await figure.ariaSnapshot(), /Log of C: x=1/);
+  },
+);
 
 visit(
   "a link to the overview's former figure opens that run, with its chapter's rules",
+  // The overview has another figure now, but readers may have shared this address.
   `${overview}#run=lost-after-commit&step=3&from=04-replication&rules=7`,
   async (t, _, page) => {
-    const live = page.locator('.live', { hasText: 'The leader crashes after it commits' });
-    t.equal(await readShownStep(live), 3);
-    t.match(await live.innerText(), /chapter 4’s rules/);
+    const figure = page.locator('.live', { hasText: 'The leader crashes after it commits' });
+
+    t.equal(await readShownStep(figure), 3);
+    t.match(await figure.innerText(), /with chapter 4’s rules/);
   },
 );
