@@ -57,7 +57,7 @@ visit(
     t.match(await experiment.getByRole('status').innerText(), /median was 287\sms/);
 
     // A fixed timeout of 10 ms makes elections drag on, so this experiment is slow. Wait until it
-    // shows its progress ("… 3 crashes so far"), and a bar for downtimes beyond the chart's scale.
+    // shows its progress ("… 3 crashes so far"), and a bar for crashes that left no leader.
     await lowHandle.fill('10');
     await highHandle.fill('10');
     const progress = experiment.getByText('Crashing the leader');
