@@ -1,4 +1,5 @@
-// The file of a cluster survives a power failure.
+// cluster.json, which lists a cluster's nodes, must survive a power failure. So it is written under
+// another name, synced, and renamed. Then its folder is synced, to make the new name durable.
 
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -10,14 +11,17 @@ import { createEmptyFolder } from './folders.ts';
 
 test('cluster.json is synced before it gets its name, and its folder afterward', (t) => {
   const path = join(createEmptyFolder(t), 'cluster.json');
+  const cluster = createClusterConfig(3, 8000);
+  // For each sync: what was synced, and whether that was before or after cluster.json appeared.
   const synced: string[] = [];
   const sync = mock.method(fs, 'fsyncSync', (file: number) => {
     const kind = fs.fstatSync(file).isFile() ? 'file' : 'folder';
     synced.push(`${kind} ${fs.existsSync(path) ? 'after' : 'before'}`);
   });
   t.teardown(() => sync.mock.restore());
-  const cluster = createClusterConfig(3, 8000);
+
   writeClusterFile(path, cluster);
+
   t.deepEqual(synced, ['file before', 'folder after']);
   t.deepEqual(readClusterFile(path), cluster);
   t.end();

@@ -1,38 +1,64 @@
-// Somebody who waits for the database is told what its nodes show, and is not asked.
+// When a request to the database takes long, one sentence tells the user why. It is derived from
+// the statuses of the nodes that respond.
 
 import test from 'tape';
 import { describeClusterAvailability } from '../../../apps/database/cluster-status.ts';
 
-const usual = { role: 'follower', currentTerm: 2, commitIndex: 9, voters: ['A', 'B', 'C'] };
+const defaults = { role: 'follower', currentTerm: 2, commitIndex: 9, voters: ['A', 'B', 'C'] };
+const follower = {};
 const leader = { role: 'leader', lastApplied: 9 };
 
-const outlookOf = (nodes) =>
-  describeClusterAvailability(
-    Object.entries(nodes).map(([id, status]) => ({ id, ...usual, ...status })),
-  );
+/** Takes the nodes that respond, each with the fields in which it differs from `defaults`. */
+function describeCluster(respondingNodes) {
+  const statuses = Object.entries(respondingNodes).map(([id, status]) => ({
+    id,
+    ...defaults,
+    ...status,
+  }));
+  return describeClusterAvailability(statuses);
+}
 
-test('without a majority, the voters that do not answer are named', (t) => {
-  t.equal(outlookOf({}), 'No node is responding.');
-  t.match(outlookOf({ A: leader, D: {} }), /must be running, .* no response from B and C\.$/);
-  t.match(outlookOf({ A: { voters: ['A', 'B'] } }), /no response from B\.$/, 'half is too few');
+test('if no node responds, the sentence says so', (t) => {
+  t.equal(describeCluster({}), 'No node is responding.');
   t.end();
 });
 
-test('with a majority, it says who leads, and how far the leader is with applying', (t) => {
-  t.match(outlookOf({ A: {}, B: {} }), /^A majority .* is running, but there is no leader/);
-  t.match(
-    outlookOf({ A: {}, B: leader }),
-    /^Node B is the leader, and a majority of the voters is running/,
-  );
-  t.equal(
-    outlookOf({ A: { ...leader, currentTerm: 1 }, B: { ...leader, lastApplied: 4 } }),
-    'Node B is the leader, but has applied only 4 of 9 committed entries.',
-  );
+test('without a majority, the voters that do not respond are named', (t) => {
+  // D responds, but is not a voter.
+  const oneOfThree = describeCluster({ A: leader, D: follower });
+  const oneOfTwo = describeCluster({ A: { voters: ['A', 'B'] } });
+
+  t.match(oneOfThree, /must be running, but there is no response from B and C\.$/);
+  t.match(oneOfTwo, /no response from B\.$/, 'half is too few');
   t.end();
 });
 
-test('a node that has missed a change of the voters does not say who they are', (t) => {
-  const now = { voters: ['C', 'D', 'E'] };
-  t.match(outlookOf({ A: { commitIndex: 3 }, D: now, E: now }), /^A majority .* is running/);
+test('with a majority, the sentence names the leader, or says that there is none', (t) => {
+  const withoutLeader = describeCluster({ A: follower, B: follower });
+  const withLeader = describeCluster({ A: follower, B: leader });
+
+  t.match(withoutLeader, /^A majority of the voters is running, but there is no leader/);
+  t.match(withLeader, /^Node B is the leader, and a majority of the voters is running/);
+  t.end();
+});
+
+test('if the leader of the latest term is still applying entries, its progress is shown', (t) => {
+  const deposedLeader = { ...leader, currentTerm: 1 };
+  const busyLeader = { ...leader, lastApplied: 4 };
+
+  const sentence = describeCluster({ A: deposedLeader, B: busyLeader });
+
+  t.equal(sentence, 'Node B is the leader, but has applied only 4 of 9 committed entries.');
+  t.end();
+});
+
+test('without a leader, the voters are taken from the node that has committed the most', (t) => {
+  // A has missed a change of the voters. Going by its list, B and C would be missing.
+  const outdated = { commitIndex: 3 };
+  const upToDate = { voters: ['C', 'D', 'E'] };
+
+  const sentence = describeCluster({ A: outdated, D: upToDate, E: upToDate });
+
+  t.match(sentence, /^A majority of the voters is running/);
   t.end();
 });

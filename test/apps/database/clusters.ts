@@ -1,4 +1,5 @@
-// Runs a real cluster for a test.
+// Runs a real database cluster for a test, with one child process for each node. `data` is the
+// folder that holds cluster.json and each node's own folder.
 
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -9,17 +10,19 @@ import { readClusterFile } from '../../../apps/database/cluster-file.ts';
 import { ClusterProcesses } from '../../../apps/database/processes.ts';
 import { packageRoot } from '../../../lib/root.ts';
 
+/** What a test does while the cluster runs. */
 type Use = (processes: ClusterProcesses, client: Client) => Promise<void>;
 
+/** Tests run in several processes at once. Each takes one of 400 sets of ports, by its ID. */
 const slot = process.pid % 400;
 
 /**
- * The `--port` of this process's clusters. Tests run in several processes at once, often with adjacent IDs, and a cluster takes
- * the ports right after this one and those 100 higher.
+ * The `--port` of this process's clusters. A cluster takes fewer than ten ports right after this
+ * one, and those 100 higher. So ten slots, ten ports apart, share a block of 200 ports.
  */
 export const port = 17_000 + 200 * Math.floor(slot / 10) + 10 * (slot % 10);
 
-/** Writes the file of the cluster into the folder. No node is started yet. */
+/** Writes cluster.json into the folder. No node is started yet. Each node will get the flags. */
 export function prepareProcesses(
   cluster: ClusterFile,
   data: string,
@@ -29,6 +32,7 @@ export function prepareProcesses(
   return new ClusterProcesses(cluster, [...nodeProgram(data), ...flags], () => undefined);
 }
 
+/** The script and the arguments that run a node, except for the node's name, which comes last. */
 export const nodeProgram = (data: string) => [
   join(packageRoot, 'bin/raft-notebook.js'),
   'node',
@@ -36,7 +40,7 @@ export const nodeProgram = (data: string) => [
   data,
 ];
 
-/** Runs a cluster in the folder. One that is there already gets other addresses. */
+/** Runs a new cluster of three nodes, or the one in the folder, on this process's ports. */
 export async function withCluster(data: string, flags: readonly string[], use: Use): Promise<void> {
   const file = join(data, 'cluster.json');
   const fresh = createClusterConfig(3, port);
@@ -44,7 +48,7 @@ export async function withCluster(data: string, flags: readonly string[], use: U
   await withProcesses(prepareProcesses(cluster, data, flags), use);
 }
 
-/** Runs the voters, from when they have a leader until `use` is done. */
+/** Starts the voters, waits for a leader, calls `use`, and then kills all nodes. */
 export async function withProcesses(processes: ClusterProcesses, use: Use): Promise<void> {
   const { voters } = processes.cluster;
   for (const id of voters) processes.start(id);

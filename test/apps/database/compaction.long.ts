@@ -1,5 +1,6 @@
-// A follower catches up from a snapshot while clients keep writing, and the leader's log stays
-// bounded if it never does.
+// In the simulator, a follower must catch up from a snapshot while clients keep writing. For that,
+// the leader postpones compacting its log, but only up to a limit, in case the follower never does.
+// Chapter 13's node measures its log in entries, and the real database also in bytes.
 
 import test from 'tape';
 import { useLimitsCommand } from '../../../apps/database/commands.ts';
@@ -12,7 +13,8 @@ import { tableOf } from '../../../lib/node/table.ts';
 
 const roundTripMs = 60;
 
-/** Each load needs half of what one message per round trip can carry. */
+// Each load needs half of what one message per round trip can carry, which is 1,000 entries or
+// 300,000 bytes. The writes cycle through `keys` different keys.
 const smallWrites = { value: '1', perRoundTrip: 500, keys: 6000 };
 const largeWrites = { value: 'v'.repeat(49_000), perRoundTrip: 3, keys: 300 };
 
@@ -22,7 +24,11 @@ const withTable = (node) => ({
   step: (state, event) => node.step({ ...state, machine: tableOf(state.machine) }, event),
 });
 
-/** A leads B. C is far away, and is down while the store is filled and the log is compacted. */
+/**
+ * A leads B. C is far away, and is down while the store is filled and the log is compacted.
+ * `writeFor` keeps up the load for a number of round trips to C. `installed` collects the last
+ * index of each snapshot that a follower installs from now on.
+ */
 function startWithoutC(node, load, voters = ['A', 'B', 'C']) {
   const nodes = ['A', 'B', 'C'];
   const timing = (random) => ({
@@ -33,13 +39,16 @@ function startWithoutC(node, load, voters = ['A', 'B', 'C']) {
   run.crash('C');
   run.timeout('A');
   run.settle();
+  // A real host sends this command before the first write, to turn on the store's limits.
   run.request('A', useLimitsCommand);
 
   let writes = 0;
   const writeFor = (roundTrips) => {
+    // The writes come in three bursts per round trip.
     for (let third = 0; third < 3 * roundTrips; third++) {
       for (let count = 1; count <= load.perRoundTrip / 3; count++) {
-        run.request('A', `k${writes++ % load.keys}=${load.value}`);
+        run.request('A', `k${writes % load.keys}=${load.value}`);
+        writes += 1;
       }
       run.runFor(roundTripMs / 3);
     }
@@ -56,22 +65,27 @@ function startWithoutC(node, load, voters = ['A', 'B', 'C']) {
 
 const lagOfC = (run) => run.stateOf('A').commitIndex - run.stateOf('C').log.lastIndex;
 
-for (const { name, node, before, load, roundTrips } of [
+// `impatientNode` lacks the two rules that keep entries for a follower that is catching up.
+// `roundTrips` is how long the writes go on after C is back.
+const implementations = [
   {
     name: 'chapter 13',
     node: withTable(database),
-    before: withTable(database.without('trim-log').without('postpone-compaction')),
+    impatientNode: withTable(database.without('trim-log').without('postpone-compaction')),
     load: smallWrites,
     roundTrips: 50,
   },
   {
     name: 'the real database',
     node: limitedDatabase,
-    before: buildDatabaseAtRevision(7),
+    // Revision 8 added trim-log and postpone-compaction.
+    impatientNode: buildDatabaseAtRevision(7),
     load: largeWrites,
     roundTrips: 400,
   },
-]) {
+];
+
+for (const { name, node, impatientNode, load, roundTrips } of implementations) {
   test(`in ${name}, a follower catches up under steady writes, and stays caught up`, (t) => {
     const { run, writeFor, installed } = startWithoutC(node, load);
     run.restart('C');
@@ -80,13 +94,14 @@ for (const { name, node, before, load, roundTrips } of [
 
     // The leader first finishes the snapshot that it began to send while C was down.
     t.ok(installed.length <= 2, `C installs ${installed.length} snapshots`);
+    // C counts as caught up if it lacks at most the writes of three round trips.
     t.ok(lagOfC(run) <= 3 * load.perRoundTrip, `C is ${lagOfC(run)} entries behind`);
     t.ok(run.stateOf('A').log.lastIncludedIndex > installed.at(-1), 'A has compacted since');
     t.end();
   });
 
-  test(`in ${name}, it needs one snapshot after another if the leader doesn't wait`, (t) => {
-    const { run, writeFor, installed } = startWithoutC(before, load);
+  test(`in ${name}, a follower needs one snapshot after another if the leader doesn't postpone compaction`, (t) => {
+    const { run, writeFor, installed } = startWithoutC(impatientNode, load);
     run.restart('C');
 
     writeFor(roundTrips);
@@ -107,12 +122,14 @@ for (const { name, node, before, load, roundTrips } of [
   });
 }
 
-test('if a follower dies during a snapshot, the leader keeps a bounded log, and only once', (t) => {
+test('if a follower dies during a snapshot, the leader keeps a longer log up to a limit, and only once', (t) => {
   const { run, writeFor } = startWithoutC(limitedDatabase, largeWrites, ['A', 'B']);
   run.restart('C');
   run.change('A', 'A', 'B', 'C');
+  // C crashes as soon as it has acknowledged a part of the snapshot.
   while (!run.stateOf('A').nextChunk.C) run.runFor(1);
   run.crash('C');
+
   const snapshotKeys = Object.keys(run.stateOf('A').snapshot.machine).length;
   const discardedMegabytes = [];
   run.listen(({ node, before, after }) => {
@@ -135,6 +152,7 @@ test('a follower that has caught up does not make the leader discard entries any
   const { run, writeFor } = startWithoutC(limitedDatabase, { ...largeWrites, keys: 1 });
   run.restart('C');
   writeFor(100);
+
   const megabytesAtCompaction = [];
   run.listen(({ node, before, after }) => {
     if (node !== 'A' || after.snapshot === before.snapshot) return;
@@ -144,6 +162,7 @@ test('a follower that has caught up does not make the leader discard entries any
   // 150 round trips of 3 writes are 22 MB.
   writeFor(150);
 
+  // Under this load, C always lacks the latest entries, so the leader compacts only every 10 MB.
   t.deepEqual(megabytesAtCompaction, [10, 10]);
   t.end();
 });

@@ -1,4 +1,5 @@
-// The disk survives a torn last write, and never returns anything that was not written.
+// A node's disk is a file with one checksummed line for each write. It must survive a crash in the
+// middle of the last write, and must never return anything that was not written.
 
 import { readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,86 +14,115 @@ import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'ours' };
 
-const entry = (index: number): Write => ({
+const entryAt = (index: number): Write => ({
   log: { from: index, entries: [{ term: 1, command: `x=${index} if x=${index - 1}` }] },
 });
 
-/** The file of a new disk with three writes. */
-function usedDisk(t: test.Test): string {
+/** Creates a disk with three writes, each of which appends one log entry. Returns its path. */
+function createUsedDisk(t: test.Test): string {
   const path = join(createEmptyFolder(t), 'A', 'disk.log');
   const disk = new DiskFile(path, owner);
-  disk.write([{ currentTerm: 1, votedFor: 'A' }, entry(1)]);
-  disk.write([entry(2)]);
-  disk.write([entry(3), { currentTerm: 2, votedFor: null }]);
+  disk.write([{ currentTerm: 1, votedFor: 'A' }, entryAt(1)]);
+  disk.write([entryAt(2)]);
+  disk.write([entryAt(3), { currentTerm: 2, votedFor: null }]);
   return path;
 }
 
-/** The file without the zeros that the next writes replace. */
-function written(path: string): Buffer {
+/** Reads the file without the zeros at its end, which reserve room for later writes. */
+function readWrittenBytes(path: string): Buffer {
   const bytes = readFileSync(path);
   return bytes.subarray(0, bytes.indexOf(0));
 }
 
+/** Finds the start of the line whose line break comes right before the offset `end`. */
+const startOfLineBefore = (bytes: Buffer, end: number) => bytes.lastIndexOf('\n', end - 2) + 1;
+
 const lastIndexOf = (saved: Saved | undefined) => saved?.log?.lastIndex;
 
-test('a disk returns what was written, and continues after it', (t) => {
-  const path = usedDisk(t);
-  const disk = new DiskFile(path, owner);
-  t.deepEqual([disk.saved?.currentTerm, disk.saved?.votedFor], [2, null]);
-  t.equal(lastIndexOf(disk.saved), 3);
-  disk.write([entry(4)]);
-  t.equal(lastIndexOf(new DiskFile(path, owner).saved), 4);
+test('a reopened disk returns what was written, and continues after it', (t) => {
+  const path = createUsedDisk(t);
+
+  const reopened = new DiskFile(path, owner);
+
+  t.deepEqual([reopened.saved?.currentTerm, reopened.saved?.votedFor], [2, null], 'term and vote');
+  t.equal(lastIndexOf(reopened.saved), 3);
+
+  reopened.write([entryAt(4)]);
+  const { saved } = new DiskFile(path, owner);
+
+  t.equal(lastIndexOf(saved), 4);
   t.end();
 });
 
-test('a last write that is cut off anywhere is as if it had never begun', (t) => {
-  const path = usedDisk(t);
-  const bytes = written(path);
-  const begin = bytes.lastIndexOf('\n', bytes.length - 2) + 1;
-  for (let size = begin; size < bytes.length; size++) {
-    // If only the line break is missing, everything is there.
-    const expected = size === bytes.length - 1 ? 3 : 2;
+test('a last write that is cut off anywhere is ignored, and the next write replaces it', (t) => {
+  const path = createUsedDisk(t);
+  const bytes = readWrittenBytes(path);
+  const lastWriteStart = startOfLineBefore(bytes, bytes.length);
+
+  for (let size = lastWriteStart; size < bytes.length; size++) {
     const { saved } = parseDiskFile(bytes.subarray(0, size), path);
-    if (lastIndexOf(saved) !== expected) t.fail(`cut at ${size}`);
+
+    // If only the line break is missing, the third write is complete.
+    const expectedLastIndex = size === bytes.length - 1 ? 3 : 2;
+    if (lastIndexOf(saved) !== expectedLastIndex) t.fail(`cut at ${size}`);
   }
-  truncateSync(path, begin + 20);
-  new DiskFile(path, owner).write([entry(3)]);
-  t.equal(lastIndexOf(new DiskFile(path, owner).saved), 3, 'the next write takes its place');
+
+  truncateSync(path, lastWriteStart + 20);
+  new DiskFile(path, owner).write([entryAt(3)]);
+  const { saved } = new DiskFile(path, owner);
+
+  t.equal(lastIndexOf(saved), 3, 'the next write takes its place');
   t.end();
 });
 
-test('a last write whose beginning never reached the disk is as if it had never begun', (t) => {
-  const path = usedDisk(t);
-  const bytes = written(path);
-  const begin = bytes.lastIndexOf('\n', bytes.length - 2) + 1;
-  for (const missing of [1, 2, 20]) {
-    const torn = Buffer.from(bytes).fill(0, begin, begin + missing);
-    t.equal(lastIndexOf(parseDiskFile(torn, path).saved), 2, `${missing} bytes`);
+test('a last write that begins with zeros, as if a block never reached the disk, is ignored', (t) => {
+  const path = createUsedDisk(t);
+  const bytes = readWrittenBytes(path);
+  const lastWriteStart = startOfLineBefore(bytes, bytes.length);
+
+  for (const zeros of [1, 2, 20]) {
+    const torn = Buffer.from(bytes).fill(0, lastWriteStart, lastWriteStart + zeros);
+
+    const { saved } = parseDiskFile(torn, path);
+
+    t.equal(lastIndexOf(saved), 2, `${zeros} bytes`);
   }
-  const earlier = Buffer.from(bytes);
-  earlier[bytes.lastIndexOf('\n', begin - 2) + 1] = 0;
-  t.throws(() => parseDiskFile(earlier, path), /damaged/, 'in an earlier write, it is damage');
   t.end();
 });
 
-longTest('a bit that flips anywhere is noticed, or does not matter', (t) => {
-  const path = usedDisk(t);
-  const bytes = written(path);
+test('an earlier write that begins with a zero is reported as damage', (t) => {
+  const path = createUsedDisk(t);
+  const bytes = readWrittenBytes(path);
+  const lastWriteStart = startOfLineBefore(bytes, bytes.length);
+
+  bytes[startOfLineBefore(bytes, lastWriteStart)] = 0;
+
+  t.throws(() => parseDiskFile(bytes, path), /this file is damaged/);
+  t.end();
+});
+
+longTest('a flipped bit is reported as damage, or changes nothing in what is read', (t) => {
+  const path = createUsedDisk(t);
+  const bytes = readWrittenBytes(path);
   const expected = canonical(parseDiskFile(bytes, path).saved);
   const random = randomFrom(1);
+
   let refused = 0;
   for (let count = 0; count < 10_000; count++) {
     const damaged = Buffer.from(bytes);
-    const place = random.between(0, bytes.length - 1);
-    damaged[place] = (bytes[place] ?? 0) ^ (1 << random.between(0, 7));
+    const offset = random.between(0, bytes.length - 1);
+    damaged[offset] ^= 1 << random.between(0, 7);
+
     try {
       const { saved } = parseDiskFile(damaged, path);
-      if (canonical(saved) !== expected) t.fail(`byte ${place} was silently wrong`);
+      if (canonical(saved) !== expected) t.fail(`byte ${offset} was silently wrong`);
     } catch (error) {
       refused += 1;
       if (!String(error).includes('this file is damaged')) t.fail(String(error));
     }
   }
-  t.ok(refused > 9000, `${refused} were refused`);
+
+  // A few flips are harmless, such as those in the last line break.
+  t.ok(refused > 9000, `${refused} of 10,000 were refused`);
   t.end();
 });

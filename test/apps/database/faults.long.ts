@@ -1,5 +1,6 @@
-// A real cluster under faults: what clients are told must be linearizable, and the rules must do the same when they are replayed.
-// FAULT_MINUTES says for how long.
+// A real cluster runs under random faults. What its clients are told must be linearizable, and the
+// simulator must get the same results when it replays the events that the nodes have recorded.
+// FAULT_MINUTES sets the duration, FAULT_SEED sets the seed, and FAULT_KEEP keeps the data folder.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
@@ -24,154 +25,186 @@ const random = randomFrom(seed);
 const data = mkdtempSync(join(tmpdir(), 'faults-'));
 const cluster = createClusterConfig(3, 15_000);
 const processes = prepareProcesses(cluster, data);
+/** The cluster starts with three voters, and the test adds D. */
 const nodes = ['A', 'B', 'C', 'D'];
 
-/** What clients did, by key. Each key is used only for a while, so that each history stays short. */
+/** What the clients did, by key. */
 const histories = new Map<string, Operation[]>();
 
 let isOver = false;
 
-/** Writes and reads until the time is over. */
-async function useCluster(name: string): Promise<void> {
+/** Writes and reads at random until `isOver`, and adds each operation to `histories`. */
+async function runClient(name: string): Promise<void> {
   const client = new Client(nodes.map((id) => processes.urlOf(id)));
   for (let sequence = 1; !isOver; sequence++) {
+    // The keys change every three seconds, so that each history stays short enough to check.
     const key = `${random.pick(['x', 'y'])}${Math.floor(performance.now() / 3000)}`;
-    const value = `${name}n${sequence}`;
-    const invoked = performance.now();
+    const uniqueValue = `${name}n${sequence}`;
     const isRead = random.chance(0.5);
-    const result = isRead ? ((await client.get(key)) ?? null) : value;
-    if (!isRead) await client.set(key, value);
-    const command = isRead ? `${key}?` : `${key}=${value}`;
+    const command = isRead ? `${key}?` : `${key}=${uniqueValue}`;
+
+    const invoked = performance.now();
+    let result: string | null = uniqueValue;
+    if (isRead) result = (await client.get(key)) ?? null;
+    else await client.set(key, uniqueValue);
     const answered = performance.now();
+
     const operation = { client: name, sequence, command, invoked, answered, result };
     histories.set(key, [...(histories.get(key) ?? []), operation]);
   }
 }
 
-/** Breaks something, and repairs it after a while. */
+const crashIfRunning = (node: string) => processes.crash(node).catch(() => undefined);
+
+/** Causes a random fault, and repairs it after a while. */
 async function breakSomething(): Promise<void> {
   const node = random.pick(nodes);
   const other = random.pick(nodes.filter((each) => each !== node));
-  const pauseMs = random.between(300, 1500);
-  const faults: (() => Promise<void>)[] = [
-    async () => {
+  const faultMs = random.between(300, 1500);
+  const faults = {
+    async crash() {
       await processes.crash(node);
-      await setTimeout(pauseMs);
+      await setTimeout(faultMs);
       processes.start(node);
     },
-    async () => {
+    async fillDisk() {
       await processes.fill(node);
-      await setTimeout(pauseMs);
-      // It has ended, unless there was nothing to write.
-      await processes.crash(node).catch(() => undefined);
+      await setTimeout(faultMs);
+      // The node has ended, unless it had nothing to write.
+      await crashIfRunning(node);
       processes.start(node);
     },
-    async () => {
+    async pause() {
       processes.pause(node);
-      await setTimeout(pauseMs);
+      await setTimeout(faultMs);
       processes.resume(node);
     },
-    async () => {
+    async isolate() {
       await processes.cut(node);
-      await setTimeout(pauseMs);
+      await setTimeout(faultMs);
       await processes.heal();
     },
-    async () => {
+    async cutOneDirection() {
       await processes.cut(node, [other]);
-      await setTimeout(pauseMs);
+      await setTimeout(faultMs);
       await processes.heal();
     },
-    async () => {
+    async removeAndAddBack() {
       await processes.remove(node);
       await processes.add(node);
     },
-  ];
-  // Right after another fault, some of them are impossible.
-  await random
-    .pick(faults)()
-    .catch(() => undefined);
+  };
+
+  const causeFault = random.pick(Object.values(faults));
+  // Right after another fault, some faults are impossible.
+  await causeFault().catch(() => undefined);
 }
 
-/** What a node says when it refuses to start. */
-const refusalOf = (node: string): Promise<string> =>
+/** Starts a node that should refuse to run, and returns its error message. */
+const startExpectingRefusal = (node: string): Promise<string> =>
   promisify(execFile)(process.execPath, [...nodeProgram(data), node], { timeout: 30_000 }).then(
     () => '',
     ({ stderr }) => stderr,
   );
 
-/** Right after a fault, an order may find no leader, or one that is busy with another change. */
-async function insist(order: () => Promise<void>): Promise<void> {
+/** Tries up to 20 times, since right after a fault, there may be no leader, or a busy one. */
+async function retry(changeVoters: () => Promise<void>): Promise<void> {
   for (let tries = 1; tries < 20; tries++) {
     try {
-      return await order();
+      return await changeVoters();
     } catch {
       await setTimeout(200);
     }
   }
-  await order();
+  await changeVoters();
 }
 
-function swap(one: string, other: string): void {
+function swapFolders(one: string, other: string): void {
   renameSync(join(data, one), join(data, 'aside'));
   renameSync(join(data, other), join(data, one));
   renameSync(join(data, 'aside'), join(data, other));
 }
 
-async function swapFolders(t: test.Test): Promise<void> {
+/** Checks that a node refuses to start with another node's folder, and then undoes the swap. */
+async function checkSwappedFolders(t: test.Test): Promise<void> {
   const one = random.pick(nodes);
   const other = random.pick(nodes.filter((each) => each !== one));
-  for (const node of [one, other]) await processes.crash(node).catch(() => undefined);
-  swap(one, other);
-  t.match(await refusalOf(one), new RegExp(`belongs to node ${other}`), 'a swap is refused');
-  swap(one, other);
+  for (const node of [one, other]) await crashIfRunning(node);
+  swapFolders(one, other);
+
+  const refusal = await startExpectingRefusal(one);
+
+  t.match(refusal, new RegExp(`belongs to node ${other}`), 'a swap is refused');
+
+  swapFolders(one, other);
   for (const node of [one, other]) processes.start(node);
 }
 
-/** Wipes a folder, and then does what the refusal says. */
-async function wipeFolder(t: test.Test): Promise<void> {
+/** Checks that a node refuses to start without its folder, and adds it back with a new disk. */
+async function checkWipedFolder(t: test.Test): Promise<void> {
   const node = random.pick(nodes);
-  await processes.crash(node).catch(() => undefined);
-  // Only the disk is lost for good, so that everything up to here can be replayed.
+  await crashIfRunning(node);
   renameSync(join(data, node), join(data, 'aside'));
-  t.match(await refusalOf(node), /has run before/, 'a wiped folder is refused');
+
+  const refusal = await startExpectingRefusal(node);
+
+  t.match(refusal, /has run before/, 'a wiped folder is refused');
+
+  // Only the disk file is lost for good. The node's record comes back, because the replay needs it.
   rmSync(join(data, 'aside', 'disk.log'));
   renameSync(join(data, 'aside'), join(data, node));
-  await insist(() => processes.remove(node));
+  await retry(() => processes.remove(node));
+  // The receipt, a file next to the node's folder, is how the node knows that it has run before.
   rmSync(join(data, `${node}.receipt`));
-  await insist(() => processes.add(node));
+  await retry(() => processes.add(node));
 }
 
-test(`clients do not notice faults (seed ${seed})`, async (t) => {
+test(`under random faults, all operations are linearizable, and the replay agrees (seed ${seed})`, async (t) => {
   for (const id of cluster.voters) processes.start(id);
   try {
     await processes.leader(60_000);
     await processes.add('D');
+
+    // Sixteen clients keep working while one fault follows another.
     const end = performance.now() + durationMs;
-    const clients = Array.from({ length: 16 }, (_, number) => useCluster(`k${number}`));
-    let faults = 0;
-    for (; performance.now() < end; faults++) await breakSomething();
+    const clients = Array.from({ length: 16 }, (_, number) => runClient(`k${number}`));
+    let faultCount = 0;
+    while (performance.now() < end) {
+      await breakSomething();
+      faultCount += 1;
+    }
     await processes.heal();
-    // These come last, because a replay ends where a node gets a new disk.
-    await swapFolders(t);
-    for (const node of nodes) await insist(() => processes.add(node));
-    await wipeFolder(t);
+
+    // The faults of folders come late, because a replay ends where a node gets a new disk.
+    await checkSwappedFolders(t);
+    // An earlier fault may have removed a node, and then failed to add it back.
+    for (const node of nodes) await retry(() => processes.add(node));
+    await checkWipedFolder(t);
     await breakSomething();
+
+    // The cluster recovers, and each client finishes its last operation.
     isOver = true;
     await processes.heal();
-    const healed = performance.now();
+    const healedAt = performance.now();
     await processes.leader();
-    t.comment(`a leader ${Math.round(performance.now() - healed)} ms after the last fault`);
+    t.comment(`a leader ${Math.round(performance.now() - healedAt)} ms after the last fault`);
     await Promise.all(clients);
-    const all = [...histories.values()];
-    const count = all.reduce((sum, { length }) => sum + length, 0);
-    t.deepEqual(
-      [...histories].filter(([, operations]) => !findLinearization(operations)).map(([key]) => key),
-      [],
-      `${count} operations during ${faults} faults are linearizable`,
+
+    const operationCount = [...histories.values()].flat().length;
+    const nonlinearizableKeys = [...histories.keys()].filter(
+      (key) => !findLinearization(histories.get(key)),
     );
+    t.deepEqual(
+      nonlinearizableKeys,
+      [],
+      `${operationCount} operations during ${faultCount} faults are linearizable`,
+    );
+
+    // A replay's `problem` is a fault of the cluster. Its `gap` says why it could go no further.
     await processes.stop();
     const { problem, gap, steps } = replayRecords(data);
     t.equal(problem, undefined, `the rules do the same in ${steps} steps`);
+    // "node C restarted with a new disk", or "node A's record reached its size limit"
     t.match(gap ?? '', /new disk|reached its size limit/, `until ${gap}`);
   } finally {
     isOver = true;

@@ -1,4 +1,4 @@
-// Folders of a cluster for the tests: empty ones, and those that releases wrote.
+// Temporary folders for tests: empty ones, and copies of what earlier releases wrote.
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,13 +7,14 @@ import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { isJunkFile } from '../../../apps/grader/intake/items.ts';
 
+/** Creates a folder that is deleted when the test ends. */
 export function createEmptyFolder(t: Test): string {
   const data = mkdtempSync(join(tmpdir(), 'folder-'));
   t.teardown(() => rmSync(data, { recursive: true }));
   return data;
 }
 
-/** Every file below a folder, by its path in it. */
+/** Reads every file below a folder, except for junk files. The keys are relative paths. */
 export const readFilesIn = (folder: string): Map<string, Buffer> =>
   new Map(
     readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -23,7 +24,12 @@ export const readFilesIn = (folder: string): Map<string, Buffer> =>
       .map((path) => [relative(folder, path), readFileSync(path)]),
   );
 
-/** In the usual one, from commit 140f19b3, clients set x to 1, y to "two words", x to 2, and z to 3. The leader B crashed in between, and came back. */
+/**
+ * Unpacks a folder of test/released, whose files are gzipped, into a temporary folder.
+ *
+ * The default is the data folder of a cluster from commit 140f19b3. Its clients set x to 1, y to
+ * "two words", x to 2, and z to 3. The leader B crashed in between, and came back.
+ */
 export function copyReleasedFolder(t: Test, folder = 'cluster'): string {
   const data = createEmptyFolder(t);
   for (const [name, bytes] of readFilesIn(join(__dirname, '../../released', folder))) {

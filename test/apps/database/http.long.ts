@@ -1,4 +1,6 @@
-// What a real node tells its clients: exact keys and values, and a refusal for whatever is wrong.
+// What a real node tells its HTTP clients: exact keys and values, and a refusal for whatever is
+// wrong. `?if=1` makes a write conditional, and `?client=ann&sequence=2` numbers it, so that a
+// retry can be recognized. Starting a node is slow, so the tests share one, but not their keys.
 
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,103 +24,226 @@ const cluster = createClusterConfig(1, port);
 const processes = prepareProcesses(cluster, data);
 const client = new Client(() => processes.urls());
 
-/** The status and the body. Unlike `fetch`, it sends the path and the headers as they are. */
+// Node A listens on these two ports.
+const clientPort = port + 1;
+const peerPort = port + 101;
+
+/** Starts the shared node A unless it is running. Returns its status once it leads. */
+function useSharedNode() {
+  if (processes.urls().length === 0) processes.start('A');
+  return processes.leader(60_000);
+}
+
+test.onFinish(() => {
+  void processes.stop();
+  rmSync(data, { recursive: true });
+});
+
+/** Returns [status, body]. Unlike `fetch`, this sends the path and the headers as they are. */
 async function ask(method: string, path: string, body = '', headers = {}) {
-  const sent = request({ host: 'localhost', port: port + 1, method, path, headers, agent: false });
+  const sent = request({
+    host: 'localhost',
+    port: clientPort,
+    method,
+    path,
+    headers,
+    agent: false,
+  });
   const [response] = (await once(sent.end(body), 'response')) as [IncomingMessage];
   return [response.statusCode, await text(response)] as const;
 }
-const statusOf = async (...args: Parameters<typeof ask>) => (await ask(...args))[0];
 
-test('a node starts and leads', async (t) => {
-  processes.start('A');
-  t.equal((await processes.leader(60_000)).id, 'A');
+async function askForStatus(method: string, path: string, body = '', headers = {}) {
+  const [status] = await ask(method, path, body, headers);
+  return status;
+}
+
+test('a single node starts and leads', async (t) => {
+  const leader = await useSharedNode();
+
+  t.equal(leader.id, 'A');
 });
 
-test('keys and values come back exactly', async (t) => {
-  const keys = ['//users/z', '/z', '/a\\b', '/a/b', '/a/../b', '/b'];
-  for (const key of keys) await ask('PUT', key, key);
-  for (const key of keys) t.equal(await client.get(key.slice(1)), key);
-  const texts = ['.', '..', ' a \n\n', '\uFEFFé', 'a+b=c? if %41', '<deleted>', 'no'];
+test('paths that a URL parser would merge are different keys', async (t) => {
+  await useSharedNode();
+  // A URL parser would turn the first path of each pair into the second.
+  const paths = [
+    ['//users/z', '/z'],
+    ['/a\\b', '/a/b'],
+    ['/a/../b', '/b'],
+  ].flat();
+
+  // The key is the path without its first slash, and the value is the whole path.
+  for (const path of paths) await ask('PUT', path, path);
+
+  for (const path of paths) t.equal(await client.get(path.slice(1)), path);
+  t.deepEqual(await ask('GET', '/b'), [200, '/b\n'], 'a reply ends with a line feed');
+  t.deepEqual(await ask('GET', '/b?exact'), [200, '/b'], 'with `exact`, it does not');
+});
+
+test('awkward texts come back exactly, as keys and as values', async (t) => {
+  await useSharedNode();
+  const texts = [
+    '.', // In a path, this and the next would mean folders.
+    '..',
+    ' a \n\n',
+    '\uFEFFé', // This begins with a byte order mark.
+    'a+b=c? if %41', // This has the syntax of URLs and of the store's commands.
+    '<deleted>', // The store marks a deleted key with this value.
+    'no', // This is the result of a conditional write that fails.
+  ];
+
   await Promise.all(texts.map((each) => client.set(each, each)));
+
   for (const each of texts) t.equal(await client.get(each), each);
-  t.deepEqual(await ask('GET', '/b'), [200, '/b\n']);
-  t.deepEqual(await ask('GET', '/b?exact'), [200, '/b']);
 });
 
-test('a deleted key has no value', async (t) => {
+test('a deleted key has no value, not even the marker that the store keeps for it', async (t) => {
+  await useSharedNode();
   await client.set('gone', '1');
-  t.equal(await statusOf('DELETE', '/gone?if=2'), 412);
+
+  const deleteIfOtherValue = await askForStatus('DELETE', '/gone?if=2');
   await client.delete('gone');
-  t.equal(await client.get('gone'), undefined);
-  t.equal(await statusOf('PUT', '/gone?if=%3Cdeleted%3E', '2'), 412);
+  const value = await client.get('gone');
+  const writeIfMarker = await askForStatus('PUT', '/gone?if=%3Cdeleted%3E', '2');
+
+  t.equal(deleteIfOtherValue, 412);
+  t.equal(value, undefined);
+  t.equal(writeIfMarker, 412, 'the value is not "<deleted>"');
 });
 
-test('the size of a value is counted before escaping', async (t) => {
-  t.equal(await statusOf('PUT', '/long', 'é'.repeat(32_000)), 200);
-  t.equal(await statusOf('PUT', '/long', 'é'.repeat(32_001)), 413);
+test('a value may have 64,000 bytes, which are counted before escaping', async (t) => {
+  await useSharedNode();
+
+  // An é has two bytes, but the store escapes it as %C3%A9.
+  const atLimit = await askForStatus('PUT', '/long', 'é'.repeat(32_000));
+  const aboveLimit = await askForStatus('PUT', '/long', 'é'.repeat(32_001));
+
+  t.equal(atLimit, 200);
+  t.equal(aboveLimit, 413);
 });
 
-test('a wrong request is refused and changes nothing', async (t) => {
-  t.equal(await statusOf('PUT', '/x?client=ann&sequence=2', '1'), 200);
-  t.equal(await statusOf('PUT', '/x?client=ann&sequence=2', '2'), 409, 'another value');
-  t.equal(await statusOf('PUT', '/z?client=ann&sequence=2', '1'), 409, 'another key');
-  t.equal(await statusOf('GET', '/z?client=ann&sequence=2'), 409, 'a read');
-  t.equal(await statusOf('PUT', '/x?client=ann&sequence=1', '2'), 409, 'an old number');
-  const race = ['1', '2'].map((value) => statusOf('PUT', '/y?client=ben&sequence=1', value));
-  t.deepEqual(new Set(await Promise.all(race)), new Set([200, 409]), 'at the same time');
-  for (const query of ['If=0', 'if=1&if=0', 'sequence=1', 'if=%FF']) {
-    t.equal(await statusOf('PUT', `/x?${query}`, '2'), 400, query);
+test('a reused sequence number or a malformed request is refused, and changes nothing', async (t) => {
+  await useSharedNode();
+  const firstWrite = await askForStatus('PUT', '/x?client=ann&sequence=2', '1');
+  t.equal(firstWrite, 200);
+
+  // Ann has used the number 2, so she may only repeat that very write.
+  const otherValue = await askForStatus('PUT', '/x?client=ann&sequence=2', '2');
+  const otherKey = await askForStatus('PUT', '/w?client=ann&sequence=2', '1');
+  const read = await askForStatus('GET', '/w?client=ann&sequence=2');
+  const olderNumber = await askForStatus('PUT', '/x?client=ann&sequence=1', '2');
+  t.equal(otherValue, 409, 'another value');
+  t.equal(otherKey, 409, 'another key');
+  t.equal(read, 409, 'a read');
+  t.equal(olderNumber, 409, 'an old number');
+
+  const racingWrites = await Promise.all([
+    askForStatus('PUT', '/y?client=ben&sequence=1', '1'),
+    askForStatus('PUT', '/y?client=ben&sequence=1', '2'),
+  ]);
+  t.deepEqual(new Set(racingWrites), new Set([200, 409]), 'of two at the same time, one wins');
+
+  const badQueries = {
+    'a misspelled parameter': 'If=0',
+    'a repeated parameter': 'if=1&if=0',
+    'a number without a client': 'sequence=1',
+    'invalid UTF-8': 'if=%FF',
+  };
+  for (const [mistake, query] of Object.entries(badQueries)) {
+    const status = await askForStatus('PUT', `/x?${query}`, '2');
+    t.equal(status, 400, mistake);
   }
-  for (const order of ['{"cut":true}', '{"voters":["A","A"]}', '{"isFull":true,"leader":"Z"}']) {
-    t.equal(await statusOf('POST', '/', order), 400, order);
+
+  const badAdminRequests = {
+    'a cut without a list of nodes': '{"cut":true}',
+    'a repeated voter': '{"voters":["A","A"]}',
+    'a valid field next to an unknown leader': '{"isFull":true,"leader":"Z"}',
+  };
+  for (const [mistake, body] of Object.entries(badAdminRequests)) {
+    const status = await askForStatus('POST', '/', body);
+    t.equal(status, 400, mistake);
   }
+
   t.equal(await client.get('x'), '1');
 });
 
-test('other websites are refused', async (t) => {
-  t.equal(await statusOf('GET', '/x', '', { origin: 'https://example.org' }), 403);
-  t.equal(await statusOf('GET', '/?all', '', { host: 'example.org' }), 403);
-  t.equal(await statusOf('GET', '/x', '', { host: '127.0.0.1' }), 200);
+test('a request whose Origin or Host header names another website is refused', async (t) => {
+  await useSharedNode();
+  await client.set('page', '1');
+
+  const foreignOrigin = await askForStatus('GET', '/page', '', { origin: 'https://example.org' });
+  const foreignHost = await askForStatus('GET', '/?all', '', { host: 'example.org' });
+  const localHost = await askForStatus('GET', '/page', '', { host: '127.0.0.1' });
+
+  t.equal(foreignOrigin, 403);
+  t.equal(foreignHost, 403);
+  t.equal(localHost, 200);
 });
 
-test('a connection without the secret gets little room and little time', async (t) => {
-  const endsWithin = async (ms: number, sent: string) => {
-    const socket = connect(port + 101, 'localhost').on('error', () => undefined);
-    socket.resume().write(sent);
-    const closed = new Promise((resolve) => socket.on('close', () => resolve(true)));
-    const hasEnded = await Promise.race([closed, setTimeout(ms, false, { ref: false })]);
-    socket.destroy();
-    return hasEnded;
-  };
-  t.deepEqual(await Promise.all([endsWithin(1500, 'a'.repeat(5000)), endsWithin(60_000, '')]), [
-    true,
-    true,
+/** Sends text to A's port for other nodes. Returns whether A hangs up within this time. */
+async function hangsUpWithin(ms: number, sent: string) {
+  const socket = connect(peerPort, 'localhost').on('error', () => undefined);
+  socket.resume().write(sent);
+  const closed = new Promise((resolve) => socket.on('close', () => resolve(true)));
+  const hasHungUp = await Promise.race([closed, setTimeout(ms, false, { ref: false })]);
+  socket.destroy();
+  return hasHungUp;
+}
+
+test('a node hangs up on a peer that sends too much before the secret, or sends nothing', async (t) => {
+  await useSharedNode();
+
+  // A peer has 2 seconds and about 1,000 bytes for its first line. So if the node hangs up within
+  // 1.5 seconds, the length is the reason.
+  const [afterLongLine, afterSilence] = await Promise.all([
+    hangsUpWithin(1500, 'a'.repeat(5000)),
+    hangsUpWithin(60_000, ''),
   ]);
+
+  t.deepEqual([afterLongLine, afterSilence], [true, true]);
 });
 
-test('the key __proto__ and used numbers survive a snapshot', async (t) => {
+// This test replaces the shared node by B, so it must be the last one that uses it.
+test('awkward keys and used sequence numbers survive a snapshot', async (t) => {
+  await useSharedNode();
+  t.teardown(() => processes.stop());
+  const cleosNumber = 'client=cleo&sequence=2';
+  await ask('PUT', `/old?${cleosNumber}`, '1');
+  await client.set('..', '..');
   await client.set('__proto__', 'kept');
+
+  // The node takes a snapshot after 1,000 entries, and these are 21 * 50 = 1,050.
   for (let round = 0; round < 21; round++) {
     await Promise.all(Array.from({ length: 50 }, () => ask('PUT', '/filler', '1')));
   }
-  t.equal(await statusOf('PUT', '/x?client=ann&sequence=2', '1'), 200, 'asked again');
-  t.equal(await statusOf('PUT', '/x?client=ann&sequence=2', '2'), 409);
-  t.equal(await statusOf('PUT', '/new?client=ann&sequence=2', '1'), 409);
-  t.equal(await statusOf('PUT', '/filler?client=ann&sequence=2', '1'), 409, 'the same result');
+
+  // Cleo's write has left the log, but the node still tells it from other writes.
+  const sameWrite = await askForStatus('PUT', `/old?${cleosNumber}`, '1');
+  const otherValue = await askForStatus('PUT', `/old?${cleosNumber}`, '2');
+  const newKey = await askForStatus('PUT', `/new?${cleosNumber}`, '1');
+  const keyWithSameValue = await askForStatus('PUT', `/filler?${cleosNumber}`, '1');
+  t.equal(sameWrite, 200, 'a retry');
+  t.equal(otherValue, 409, 'another value');
+  t.equal(newKey, 409, 'a new key');
+  t.equal(keyWithSameValue, 409, 'another key that has the same value');
+
+  // B gets the keys from A's snapshot.
   await processes.add('B');
   await processes.remove('A');
   t.equal(await client.get('__proto__'), 'kept', 'on a node that got the snapshot');
   t.equal(await client.get('..'), '..');
+
   await processes.stop();
-  t.equal(replayRecords(data).problem, undefined);
+  const { problem } = replayRecords(data);
+  t.equal(problem, undefined, 'the simulator agrees with all that the nodes have recorded');
 });
 
-test('the key __proto__ of an older folder keeps its value', async (t) => {
+test('the key __proto__ can be read and changed if an earlier release wrote it', async (t) => {
+  // This test runs its own node, on the ports of the shared one.
   await processes.stop();
-  rmSync(data, { recursive: true });
   const folder = mkdtempSync(join(tmpdir(), 'http-'));
-  // This node starts with the entry that an older host wrote.
+  // This is chapter 13's node, except that its log starts with an entry from an earlier release.
   const entry = { term: 1, command: '__proto__=a%20b' };
   writeFileSync(
     join(folder, 'old.ts'),
@@ -132,14 +257,21 @@ test('the key __proto__ of an older folder keeps its value', async (t) => {
   t.teardown(() => old.stop().then(() => rmSync(folder, { recursive: true })));
   old.start('A');
   await old.leader(60_000);
-  t.deepEqual(await ask('GET', '/__proto__'), [200, 'a b\n']);
-  t.equal(await statusOf('PUT', '/__proto__?if=a+b', 'c'), 200);
-  t.deepEqual(await ask('GET', '/__proto__'), [200, 'c\n']);
+
+  const before = await ask('GET', '/__proto__');
+  const conditionalWrite = await askForStatus('PUT', '/__proto__?if=a+b', 'c');
+  const after = await ask('GET', '/__proto__');
+
+  t.deepEqual(before, [200, 'a b\n']);
+  t.equal(conditionalWrite, 200);
+  t.deepEqual(after, [200, 'c\n']);
 });
 
-test('text is shown as it was written, unless that would change a command', (t) => {
+test('a stored command is unescaped for display, except for syntax and control characters', (t) => {
   t.equal(unescapeForDisplay('caf%C3%A9=a%20b%2Fc'), 'café=a b/c');
+  // Fully unescaped, the value "a if x=1" would look like a condition.
   t.equal(unescapeForDisplay('x=a%20if%20x%3D1'), 'x=a%20if x%3D1');
-  t.equal(unescapeForDisplay('x=%1B%C2%9B%20a'), 'x=%1B%C2%9B a', 'a terminal would obey these');
+  // %1B and %C2%9B begin escape sequences, which a terminal would obey.
+  t.equal(unescapeForDisplay('x=%1B%C2%9B%20a'), 'x=%1B%C2%9B a');
   t.end();
 });

@@ -1,4 +1,6 @@
-// `raft-notebook cluster` as people use it: typed orders, a folder that is opened again, and mistakes.
+// The *launcher*, `raft-notebook cluster`, runs a cluster and takes commands such as `set x 1` or
+// `crash A`. These tests use it as people do. `type(lines, pattern)` types into a running command,
+// and asserts that the output which follows comes to match the pattern.
 
 import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,79 +12,120 @@ import { packageRoot } from '../../../lib/root.ts';
 import { startInteractiveCli } from './terminal.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
+const urlOfNodeA = `http://localhost:${port + 1}/`;
+const urlOfLauncher = `http://localhost:${port + 8}/`;
+
+// "Port 14381 is already in use, possibly by another cluster. …"
 const portTaken = /^Port \d+ is already in use/m;
 
-const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
+// Two commands have each printed "OK".
+const twoOks = /OK[^]*OK/;
 
-const run = (t: Test, ...args: string[]) => startInteractiveCli(t, packageRoot, args);
+const startCli = (t: Test, ...args: string[]) => startInteractiveCli(t, packageRoot, args);
+
+const launch = (t: Test, ...args: string[]) => startCli(t, 'cluster', '--port', `${port}`, ...args);
 
 const folder = mkdtempSync(join(tmpdir(), 'launcher-'));
 test.onFinish(() => rmSync(folder, { recursive: true }));
 
-test('the launcher serves only its own users, goes on without a majority, and reopens its folder', async (t) => {
+// Starting a cluster is slow, so this test follows one from its start to its restart.
+test('a cluster takes commands, outlasts a crash, and has its data after a restart', async (t) => {
   const flags = ['--data', join(folder, 'first'), '--nodes', '1'];
   const first = launch(t, ...flags);
+
+  // A typed value keeps its spaces: `get x` prints the line "a  b".
   await first.type('set x a  b\nget x\n', /^a {2}b$/m);
+
+  // From another terminal, `cluster set` and `cluster get` reach the running cluster.
   await launch(t, 'set', 'a key', ' 1 ').ended;
-  t.equal((await launch(t, 'get', 'a key').ended).output, ' 1 \n');
-  const status = await (await fetch(`http://localhost:${port + 1}/`)).json();
+  const got = await launch(t, 'get', 'a key').ended;
+  t.equal(got.output, ' 1 \n');
+
+  const status = await (await fetch(urlOfNodeA)).json();
   t.equal(status.lastApplied, status.commitIndex, 'a node says how far it has applied');
 
-  const watch = (origin: string) => fetch(`http://localhost:${port + 8}/`, { headers: { origin } });
-  t.equal((await watch('https://example.org')).status, 403, 'another website');
-  const { headers } = await watch('http://localhost:3000');
-  t.equal(headers.get('access-control-allow-origin'), 'http://localhost:3000', 'the notebook');
+  // The launcher answers a notebook page on this computer, but no other website.
+  const fromWebsite = await fetch(urlOfLauncher, { headers: { origin: 'https://example.org' } });
+  const fromNotebook = await fetch(urlOfLauncher, { headers: { origin: 'http://localhost:3000' } });
+  t.equal(fromWebsite.status, 403);
+  t.equal(fromNotebook.headers.get('access-control-allow-origin'), 'http://localhost:3000');
 
+  // A second cluster on the same ports is refused.
   const second = await launch(t, '--data', join(folder, 'second')).ended;
   t.equal(second.code, 2);
   t.match(second.output, portTaken);
-  t.match(second.output, /^.*\n$/, 'in one line');
+  t.match(second.output, /^.*\n$/, 'the refusal is a single line');
   t.notOk(existsSync(join(folder, 'second')), 'a second cluster writes nothing');
 
+  // While a write waits for the only node, the launcher takes the command that starts it again:
+  //   Still waiting for "set x 2". No node is responding. You can type more commands …
+  //   …
+  //   set x 2: OK
   await first.type(
     'crash A\nset x 2\nstart A\n',
     /Still waiting.*No node is responding[^]*set x 2: OK/,
   );
-  await first.type('add B\nremove A\n', /OK[^]*OK/);
+
+  // B replaces A. After a restart with the same flags, `get x` prints the line "2".
+  await first.type('add B\nremove A\n', twoOks);
   await first.stop();
-  const again = launch(t, ...flags);
-  await again.type('get x\n', /^2$/m);
-  await again.stop();
+  const restarted = launch(t, ...flags);
+  await restarted.type('get x\n', /^2$/m);
+  await restarted.stop();
 });
 
-test('a folder that is in use is refused, also with other ports and by another path', async (t) => {
-  const [data, link] = [join(folder, 'used'), join(folder, 'link')];
-  const first = launch(t, '--data', data, '--nodes', '1');
-  await first.type('set x 1\npause A\n', /OK[^]*OK/);
-  const refuses = async ({ ended }: ReturnType<typeof run>, says: RegExp) => {
-    const { code, output } = await Promise.race([
-      ended,
-      setTimeout(40_000, { code: 0, output: '' }, { ref: false }),
-    ]);
-    t.equal(code, 2);
-    t.match(output, says);
-    t.doesNotMatch(output, portTaken);
-  };
-  await refuses(launch(t, '--data', data), /is already running/);
+/** Asserts that a command ends within 40 seconds with this refusal, and doesn't blame a port. */
+async function assertRefused(t: Test, command, expected: RegExp) {
+  const stillRunning = setTimeout(40_000, { code: 0, output: '' }, { ref: false });
+  const { code, output } = await Promise.race([command.ended, stillRunning]);
+
+  t.equal(code, 2);
+  t.match(output, expected);
+  t.doesNotMatch(output, portTaken);
+}
+
+/** Adds an offset to every port in cluster.json, where each looks like `"port": 14381`. */
+function shiftPorts(data: string, offset: number) {
   const file = join(data, 'cluster.json');
+  const text = readFileSync(file, 'utf8');
   writeFileSync(
     file,
-    readFileSync(file, 'utf8').replace(/(?<="port": )\d+/g, (old) => `${Number(old) + 200}`),
+    text.replace(/(?<="port": )\d+/g, (old) => `${Number(old) + offset}`),
   );
+}
+
+test('a folder that is in use is refused, also with other ports and by another path', async (t) => {
+  const data = join(folder, 'used');
+  const link = join(folder, 'link');
+  // "The cluster in the folder … is already running. Use that cluster, or stop it …"
+  const clusterIsRunning = /is already running\. Use that cluster/;
+  const nodeIsRunning = /is in use by a node that is running or paused/;
+  // The node is paused, so it holds its folder without answering any request.
+  const first = launch(t, '--data', data, '--nodes', '1');
+  await first.type('set x 1\npause A\n', twoOks);
+
+  const onSamePorts = launch(t, '--data', data);
+  await assertRefused(t, onSamePorts, clusterIsRunning);
+
+  shiftPorts(data, 200);
   symlinkSync(data, link);
-  await refuses(launch(t, '--data', link, '--port', `${port + 200}`), /is already running/);
-  await refuses(run(t, 'node', 'A', '--data', link), /is in use/);
+  const onOtherPorts = launch(t, '--data', link, '--port', `${port + 200}`);
+  await assertRefused(t, onOtherPorts, clusterIsRunning);
+
+  const secondNodeA = startCli(t, 'node', 'A', '--data', link);
+  await assertRefused(t, secondNodeA, nodeIsRunning);
   await first.stop();
 
-  const alone = run(t, 'node', 'A', '--data', link);
-  await alone.type('', /A leads/);
-  await refuses(launch(t, '--data', data), /is in use/);
-  await alone.stop();
+  // The other way around, a node that runs without a launcher keeps a launcher out.
+  const loneNode = startCli(t, 'node', 'A', '--data', link);
+  await loneNode.type('', /A leads term/);
+  const lateLauncher = launch(t, '--data', data);
+  await assertRefused(t, lateLauncher, nodeIsRunning);
+  await loneNode.stop();
 });
 
-test('a missing file of a node gets one message', async (t) => {
-  t.deepEqual(await launch(t, '--data', join(folder, 'own'), '--node', 'nosuch.ts').ended, {
-    code: 2,
-    output: 'The file nosuch.ts does not exist.\n',
-  });
+test('if the file for --node is missing, the launcher says so once, and exits', async (t) => {
+  const outcome = await launch(t, '--data', join(folder, 'own'), '--node', 'nosuch.ts').ended;
+
+  t.deepEqual(outcome, { code: 2, output: 'The file nosuch.ts does not exist.\n' });
 });

@@ -1,4 +1,5 @@
-// Only one process at a time gets a folder.
+// Only one process at a time may use a node's folder. `tryLock` returns a function that unlocks the
+// folder, or undefined if it is locked already.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,42 +12,63 @@ import { packageRoot } from '../../../lib/root.ts';
 import { createEmptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
-test('of several that ask at once, by any path, exactly one gets the folder', async (t) => {
+test('a lock holds for every path to its folder, and for no other folder', async (t) => {
   const data = createEmptyFolder(t);
   const folder = join(data, 'A');
+  const link = join(data, 'link');
+  const moved = join(data, 'moved');
   fs.mkdirSync(folder);
-  fs.symlinkSync(folder, join(data, 'link'));
-  const locks = await Promise.all([folder, join(data, 'link'), `${folder}/../A/`].map(tryLock));
-  t.equal(locks.filter(Boolean).length, 1);
-  fs.renameSync(folder, join(data, 'moved'));
-  t.notOk(await tryLock(join(data, 'moved')), 'also after it was moved');
-  const other = await tryLock(data);
-  t.ok(other, 'another folder is free');
-  for (const unlock of [...locks, other]) unlock?.();
+  fs.symlinkSync(folder, link);
+
+  const simultaneousLocks = await Promise.all([folder, link, `${folder}/../A/`].map(tryLock));
+  fs.renameSync(folder, moved);
+  const lockAfterMove = await tryLock(moved);
+  const lockOfParent = await tryLock(data);
+
+  t.equal(simultaneousLocks.filter(Boolean).length, 1, 'one of three attempts succeeds');
+  t.notOk(lockAfterMove, 'the folder stays locked after it was moved');
+  t.ok(lockOfParent, 'another folder is free');
+
+  for (const unlock of [...simultaneousLocks, lockOfParent]) unlock?.();
 });
 
-longTest('a paused process keeps its lock, and a killed one leaves nothing behind', async (t) => {
-  const folder = createEmptyFolder(t);
+/** Starts a process that locks the folder and keeps running. Returns it once it has the lock. */
+async function lockInChildProcess(t, folder) {
   const script = `require('./apps/database/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
   const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {
     cwd: packageRoot,
   });
   t.teardown(() => void child.kill('SIGKILL'));
   await once(child.stdout, 'data');
+  return child;
+}
+
+longTest('a paused process keeps its lock, and a killed one leaves nothing behind', async (t) => {
+  const folder = createEmptyFolder(t);
+  const child = await lockInChildProcess(t, folder);
+
   child.kill('SIGSTOP');
-  t.notOk(await tryLock(folder));
+  const lockWhilePaused = await tryLock(folder);
+
+  t.notOk(lockWhilePaused);
+
   child.kill('SIGKILL');
   await once(child, 'exit');
-  t.deepEqual(fs.readdirSync(folder), []);
+  const filesLeft = fs.readdirSync(folder);
   const unlock = await tryLock(folder);
-  t.ok(unlock);
+
+  t.deepEqual(filesLeft, []);
+  t.ok(unlock, 'the folder is free again');
   unlock?.();
 });
 
-test('a node that does not start leaves no empty folder', async (t) => {
+test("a node's folder that was created only to be locked is removed on unlocking", async (t) => {
   const data = createEmptyFolder(t);
+
   const unlock = await lockNodeFolder(data, 'A');
-  t.match(await lockNodeFolder(data, 'A').then(String, String), /is in use/);
+  const secondAttempt = await lockNodeFolder(data, 'A').catch((error) => error);
   unlock();
+
+  t.match(String(secondAttempt), /is in use by a node that is running or paused/);
   t.deepEqual(fs.readdirSync(data), []);
 });

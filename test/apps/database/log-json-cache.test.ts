@@ -1,65 +1,100 @@
-// What is remembered of a program's log changes neither a request nor what an answer means.
+// A node that runs as a separate program gets its whole state as JSON in each request, and prints
+// the next state in its answer. LogJsonCache remembers the latest log, so as to convert only new
+// entries. Its results must still equal those of JSON.parse and JSON.stringify.
 
 import test from 'tape';
 import { LogJsonCache } from '../../../apps/database/log-json-cache.ts';
 
 const event = { type: 'HeartbeatTimeout' } as const;
-const entries = ['x=1', 'y=]', 'z="log":["]\\', "$&$'", 'é=\u2028'].map((command, term) => ({
-  term,
-  command,
-  configuration: [['A'], []],
-}));
+
+const commands = [
+  'x=1',
+  'y=]', // This bracket does not end the log.
+  'z="log":["]\\', // This looks like another log, and ends with a backslash.
+  "$&$'", // These have a special meaning for String.replace.
+  'é=\u2028', // This is not ASCII, and ends with a line separator.
+];
+const entries = commands.map((command, term) => ({ term, command, configuration: [['A'], []] }));
+
 const answerWith = (log: unknown) => ({ state: { id: 'A', log, role: 'leader' }, effects: [] });
-const spaced = (value: unknown) => JSON.stringify(value, null, 1).replaceAll('\n', '');
 
 const answers = [
+  // Each of these logs extends the previous one.
   ...[0, 1, 2, 5].map((length) => answerWith(entries.slice(0, length))),
   answerWith(entries.toReversed()),
+  // The texts "[1.5" and "[12" begin with "[1", but these logs don't extend [1].
   answerWith([1]),
   answerWith([1.5]),
   answerWith([12]),
+  // These logs are not lists.
   answerWith(null),
   answerWith({ lastIncludedIndex: 1, lastIncludedTerm: 1, entries }),
+  // The first field named "log" is not the state's.
   { other: { log: entries.slice(0, 2) }, ...answerWith(entries) },
 ];
-const lines = answers.flatMap((answer) => [JSON.stringify(answer), spaced(answer)]);
 
-test('after any answer, the next is read as by JSON.parse, and goes back as by JSON.stringify', (t) => {
-  const wrong = lines.flatMap((first) =>
-    lines.filter((second) => {
-      const text = new LogJsonCache();
-      const earlier = text.parse(first);
-      const later = text.parse(second);
-      return [
-        [earlier, first],
-        [later, second],
-      ].some(
-        ([answer, line]) =>
-          JSON.stringify(answer) !== JSON.stringify(JSON.parse(line)) ||
-          text.formatStepRequest(answer.state, event) !==
-            JSON.stringify({ step: { state: JSON.parse(line).state, event } }),
-      );
-    }),
+const stringifyWithSpaces = (value: unknown) => JSON.stringify(value, null, 1).replaceAll('\n', '');
+
+/** Each answer as a program might print it: without spaces, and with them. */
+const lines = answers.flatMap((answer) => [JSON.stringify(answer), stringifyWithSpaces(answer)]);
+
+/** True if the cache has parsed the line correctly, and makes the right request from its state. */
+function agreesWithJson(cache, parsed, line) {
+  const expected = JSON.parse(line);
+  const expectedRequest = JSON.stringify({ step: { state: expected.state, event } });
+  return (
+    JSON.stringify(parsed) === JSON.stringify(expected) &&
+    cache.formatStepRequest(parsed.state, event) === expectedRequest
   );
-  t.deepEqual(wrong, []);
+}
+
+test('for any two answers in a row, the cache agrees with JSON.parse and JSON.stringify', (t) => {
+  const wrongPairs = [];
+  for (const first of lines) {
+    for (const second of lines) {
+      const cache = new LogJsonCache();
+      const parsedFirst = cache.parse(first);
+      const parsedSecond = cache.parse(second);
+
+      // The first answer is checked only now, because parsing the second must not change it.
+      const isRight =
+        agreesWithJson(cache, parsedFirst, first) && agreesWithJson(cache, parsedSecond, second);
+      if (!isRight) wrongPairs.push({ first, second });
+    }
+  }
+
+  t.deepEqual(wrongPairs, []);
   t.end();
 });
 
-test('entries that were read before are not read again', (t) => {
-  const text = new LogJsonCache();
-  const [before, after] = [2, 5].map((length) =>
-    text.parse(JSON.stringify(answerWith(entries.slice(0, length)))),
-  );
-  t.equal(after.state.log[1], before.state.log[1]);
+test('when the log grows, the entries that were parsed before are reused', (t) => {
+  const cache = new LogJsonCache();
+
+  const before = cache.parse(JSON.stringify(answerWith(entries.slice(0, 2))));
+  const after = cache.parse(JSON.stringify(answerWith(entries)));
+
+  t.equal(after.state.log[1], before.state.log[1], 'the entry is the very same object');
   t.end();
 });
 
-test('a line that is not JSON stays refused, although it begins with the known log', (t) => {
-  const text = new LogJsonCache();
+test('a line that is not JSON is refused, although it begins with the cached log', (t) => {
+  const cache = new LogJsonCache();
   const start = '{"state":{"log":[{"term":1}';
-  for (const end of ['', ']', ',]}}', '{"term":2}]}}', ']}} x']) {
-    t.ok(text.parse(`${start}]}}`));
-    t.equal(text.parse(start + end), undefined, end);
+  const validEnd = ']}}';
+  const invalidEnds = {
+    'the log is not closed': '',
+    'the objects are not closed': ']',
+    'a trailing comma': ',]}}',
+    'a missing comma': '{"term":2}]}}',
+    'text after the end': ']}} x',
+  };
+
+  for (const [mistake, invalidEnd] of Object.entries(invalidEnds)) {
+    const valid = cache.parse(start + validEnd);
+    const invalid = cache.parse(start + invalidEnd);
+
+    t.ok(valid, 'the valid line, which fills the cache, is parsed');
+    t.equal(invalid, undefined, mistake);
   }
   t.end();
 });

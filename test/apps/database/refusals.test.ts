@@ -1,5 +1,6 @@
-// A refusal reaches only the attempt that the node refused. Here, clients use real HTTP, and the
-// test decides when the messages between the nodes arrive.
+// A client may send a request several times, and each time is an *attempt*. A node's refusal (503)
+// must reach only the attempt that it refused, since an earlier one may still commit. Here, clients
+// use real HTTP, and the test decides when the messages between the nodes arrive.
 
 import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:http';
@@ -12,37 +13,44 @@ import figure2 from '../../plain/figure-2.ts';
 
 const ids = ['A', 'B', 'C'];
 const othersThan = (id) => ids.filter((other) => other !== id);
-const ann = 'client=ann&sequence=1';
+
+/** Writes with this query count as attempts at the same command. */
+const annsNumber = 'client=ann&sequence=1';
 
 /** Three nodes, of which A leads and serves HTTP. No timer runs, and messages wait for `settle`. */
-async function clusterOf(t, node) {
+async function startCluster(t, node) {
   const states = Object.fromEntries(ids.map((id) => [id, node.init(id, othersThan(id))]));
   const inFlight = [];
+  // This emits 'handled' whenever A's host has handled a batch of events.
   const batches = new EventEmitter();
 
-  const timeless = {
+  const nodeWithoutTimers = {
     step(state, event) {
       const result = node.step(state, event);
       return { ...result, effects: result.effects.filter(({ type }) => type !== 'restartTimer') };
     },
   };
-  const host = new Host(timeless, states.A, {
+  // Only A runs in a host, whose disk and recorder store nothing.
+  const host = new Host(nodeWithoutTimers, states.A, {
     disk: { lastLineNumber: 0, write() {} },
     recorder: { note() {}, write: () => batches.emit('handled') },
     changed() {},
     send: (message) => inFlight.push(message),
-    answer: (...answered) => front.answer(...answered),
+    answer: (...answered) => api.answer(...answered),
   });
   host.stopTimer('election');
 
-  const server = createServer((...both) => front.listener(...both));
+  const server = createServer((request, response) => api.listener(request, response));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.teardown(() => server.close().closeAllConnections());
   const clients = { host: '127.0.0.1', port: server.address().port };
   const cluster = { voters: ids, nodes: Object.fromEntries(ids.map((id) => [id, { clients }])) };
   const peers = { life: 1, refusals: new Map() };
-  const front = new HttpApi('A', cluster, host, peers, {}, node === limitedDatabase);
+  const unusedDisk = {};
+  const isBuiltIn = node === limitedDatabase;
+  const api = new HttpApi('A', cluster, host, peers, unusedDisk, isBuiltIn);
 
+  /** Gives a node an event. The messages that it sends stay in flight. */
   async function step(id, event) {
     if (id === 'A') {
       host.handle(event);
@@ -54,6 +62,7 @@ async function clusterOf(t, node) {
     inFlight.push(...effects.filter(({ type }) => type === 'send').map(({ message }) => message));
   }
 
+  /** Delivers messages until none is in flight. */
   async function settle() {
     while (inFlight.length > 0) {
       const message = inFlight.shift();
@@ -61,7 +70,7 @@ async function clusterOf(t, node) {
     }
   }
 
-  /** Sends a request, and returns once it is answered or A has handled it. `reply` may wait on. */
+  /** Sends a request, and returns once it is answered or A has handled it. `reply` is a promise. */
   async function send(method, path, body) {
     const url = `http://127.0.0.1:${clients.port}${path}`;
     const reply = fetch(url, { method, body, redirect: 'manual' }).then(async (response) => ({
@@ -77,24 +86,29 @@ async function clusterOf(t, node) {
   return { step, settle, send };
 }
 
+/** Waits for the replies to these attempts, and returns their HTTP statuses. */
 const statusesOf = (...attempts) =>
   Promise.all(attempts.map(async ({ reply }) => (await reply).status));
 
-test('a write gets its result although its retry is refused during a transfer', async (t) => {
-  const { step, settle, send } = await clusterOf(t, limitedDatabase);
+test('a write gets its result although its retry is refused during a leadership transfer', async (t) => {
+  const { step, settle, send } = await startCluster(t, limitedDatabase);
 
-  const first = await send('PUT', `/x?${ann}`, '1');
+  const first = await send('PUT', `/x?${annsNumber}`, '1');
   await step('A', { type: 'TransferLeadership', target: 'B' });
-  const retry = await send('PUT', `/x?${ann}`, '1');
+  const retry = await send('PUT', `/x?${annsNumber}`, '1');
   await settle();
 
   t.deepEqual(await statusesOf(first, retry), [200, 503]);
-  t.match((await retry.reply).text, /^This node is the leader, but/);
+  t.match(
+    (await retry.reply).text,
+    /^This node is the leader, but it is still starting its term, or is busy/,
+  );
 });
 
 test('a change of members gets its result although its retry is refused', async (t) => {
-  const { settle, send } = await clusterOf(t, limitedDatabase);
+  const { settle, send } = await startCluster(t, limitedDatabase);
 
+  // The leader refuses a change while another is in progress.
   const first = await send('POST', '/', '{"voters":["A","B"]}');
   const retry = await send('POST', '/', '{"voters":["A","B"]}');
   await settle();
@@ -103,17 +117,30 @@ test('a change of members gets its result although its retry is refused', async 
   t.match((await retry.reply).text, /This attempt did not change the voters, but an earlier/);
 });
 
-test('a read that waits is redirected when its leader is deposed', async (t) => {
-  const { step, send } = await clusterOf(t, limitedDatabase);
-  const heartbeat = { type: 'AppendEntries', from: 'B', to: 'A', term: 2, round: 1, entries: [] };
+test('a waiting read is redirected or refused when its leader is deposed', async (t) => {
+  const { step, send } = await startCluster(t, limitedDatabase);
+  const heartbeatOfNewLeader = {
+    type: 'AppendEntries',
+    from: 'B',
+    to: 'A',
+    term: 2,
+    round: 1,
+    entries: [],
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    leaderCommit: 0,
+  };
 
   const read = await send('GET', '/x');
-  await step('A', { ...heartbeat, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 });
+  await step('A', heartbeatOfNewLeader);
 
-  t.match(`${await statusesOf(read)}`, /^(307|503)$/);
+  // Either will do: a redirect (307), or a refusal (503) if A doesn't know the new leader yet.
+  const { status } = await read.reply;
+  t.match(String(status), /^(307|503)$/);
 });
 
-test('a node that refuses a write after appending it is not believed', async (t) => {
+test('if a node refuses a write that it has appended, the client still gets the result', async (t) => {
+  // In place of sending a heartbeat, this faulty node refuses the last write in its log.
   const givesUp = {
     init: limitedDatabase.init,
     step(state, event) {
@@ -122,7 +149,7 @@ test('a node that refuses a write after appending it is not believed', async (t)
       return { state, effects: [{ type: 'answer', ...write, applied: false, leaderId: null }] };
     },
   };
-  const { step, settle, send } = await clusterOf(t, givesUp);
+  const { step, settle, send } = await startCluster(t, givesUp);
 
   const write = await send('PUT', '/x', '1');
   await step('A', { type: 'HeartbeatTimeout' });
@@ -132,14 +159,17 @@ test('a node that refuses a write after appending it is not believed', async (t)
 });
 
 test('without sessions, each attempt gets the result of its own entry', async (t) => {
-  const { step, settle, send } = await clusterOf(t, adaptToDatabase(figure2));
+  // The node of the paper's Figure 2 doesn't remember clients, so it executes a retry again.
+  const { step, settle, send } = await startCluster(t, adaptToDatabase(figure2));
 
-  const first = await send('PUT', `/x?if=1&${ann}`, '2');
+  // Ann's write needs x to be 1, which it becomes only between her two attempts.
+  const first = await send('PUT', `/x?if=1&${annsNumber}`, '2');
   const between = await send('PUT', '/x', '1');
-  const retry = await send('PUT', `/x?if=1&${ann}`, '2');
-  const rival = await send('PUT', `/y?${ann}`, '3');
+  const retry = await send('PUT', `/x?if=1&${annsNumber}`, '2');
+  const reusedNumber = await send('PUT', `/y?${annsNumber}`, '3');
   await step('A', { type: 'HeartbeatTimeout' });
   await settle();
 
-  t.deepEqual(await statusesOf(first, between, retry, rival), [412, 200, 200, 409]);
+  // 412 says that the condition failed, and 409 that the number belongs to another command.
+  t.deepEqual(await statusesOf(first, between, retry, reusedNumber), [412, 200, 200, 409]);
 });

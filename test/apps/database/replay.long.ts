@@ -1,4 +1,6 @@
-// The records of real processes are replayed without a fault.
+// Each real node keeps a *record* of the events that it handles, and a replay repeats them in the
+// simulator. It reports a `problem` if the cluster did something that the rules would not do, and a
+// `gap` if the records can't be followed any further, which is nobody's fault.
 
 import fs from 'node:fs';
 import { join } from 'node:path';
@@ -9,49 +11,78 @@ import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
 import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
 
-const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
+const nodes = ['A', 'B', 'C'];
 const slow = { timeout: 120_000 };
 
-test('a released cluster goes on, also after a node has got a new disk', slow, async (t) => {
-  const data = copyReleasedFolder(t);
-  await withCluster(data, [], async (processes, client) => {
-    const values = [await client.get('x'), await client.get('y'), await client.get('z')];
-    t.deepEqual(values, ['2', 'two words', '3']);
-    const { id } = await processes.leader();
-    const node = id === 'A' ? 'B' : 'A';
-    // Then all three have opened their folders.
-    while (!['A', 'B', 'C'].every((each) => fs.existsSync(join(data, `${each}.receipt`)))) {
-      await client.get('x');
-    }
-    await processes.crash(node);
-    await client.set('x', '4');
-    await processes.remove(node);
-    for (const file of [`${node}/disk.log`, `${node}.receipt`]) fs.rmSync(join(data, file));
-    await processes.add(node);
-    t.equal(await client.get('x'), '4');
-  });
-  const { problem, gap, steps } = replayRecords(data);
-  t.equal(problem, undefined, `no fault in ${steps} steps`);
-  t.match(gap ?? '', /new disk|earlier version/);
-});
+test(
+  "an earlier release's cluster keeps its data, takes a new disk, and replays without a problem",
+  slow,
+  async (t) => {
+    const data = copyReleasedFolder(t);
+    // A node writes its receipt, which proves that it has run, when it opens its folder.
+    const receiptOf = (node: string) => join(data, `${node}.receipt`);
 
-test('the run of an own node is replayed with that node', slow, async (t) => {
-  const data = createEmptyFolder(t);
-  const flags = ['--node', join(packageRoot, 'chapters/09-clients/clients.ts')];
-  await withCluster(data, flags, async (processes, client) => {
-    await client.set('x', '1');
-    await processes.crash((await processes.leader()).id);
-    t.equal(await client.get('x'), '1');
-  });
-  const { problem, gap, steps } = replayRecords(data, undefined, clients);
-  t.deepEqual([problem, gap], [undefined, undefined], `the same in ${steps} steps`);
-  const without = replayRecords(data);
-  t.equal(without.problem, undefined);
-  t.match(without.gap ?? '', /pass the same program with `--node`/);
+    await withCluster(data, [], async (processes, client) => {
+      const values = [await client.get('x'), await client.get('y'), await client.get('z')];
+      t.deepEqual(values, ['2', 'two words', '3'], 'x, y, and z are as that release left them');
 
-  for (const node of ['A', 'B', 'C']) {
-    const text = fs.readFileSync(recordOf(data, node), 'utf8');
-    fs.writeFileSync(recordOf(data, node), text.replaceAll('"isOwn":true', '"isOwn":false'));
+      const leader = await processes.leader();
+      const follower = leader.id === 'A' ? 'B' : 'A';
+      // Keep reading until all three nodes have opened their folders.
+      while (!nodes.every((node) => fs.existsSync(receiptOf(node)))) await client.get('x');
+
+      // The follower misses a write, is removed, and comes back without its disk.
+      await processes.crash(follower);
+      await client.set('x', '4');
+      await processes.remove(follower);
+      fs.rmSync(join(data, follower, 'disk.log'));
+      fs.rmSync(receiptOf(follower));
+      await processes.add(follower);
+
+      t.equal(await client.get('x'), '4');
+    });
+
+    const { problem, gap, steps } = replayRecords(data);
+
+    t.equal(problem, undefined, `no problem in ${steps} steps`);
+    // "node B restarted with a new disk", or "the record was written by an earlier version of …"
+    t.match(gap ?? '', /new disk|earlier version/);
+  },
+);
+
+/** Edits the records so that they claim to come from the built-in node. */
+function markAsBuiltIn(data: string) {
+  for (const node of nodes) {
+    const path = join(data, node, 'record.jsonl');
+    const text = fs.readFileSync(path, 'utf8');
+    fs.writeFileSync(path, text.replaceAll('"isOwn":true', '"isOwn":false'));
   }
-  t.match(replayRecords(data).problem ?? '', /After step/, 'other rules are noticed');
-});
+}
+
+test(
+  "a cluster that ran a user's own node can be replayed only with that node",
+  slow,
+  async (t) => {
+    // Chapter 9's node, `clients`, stands in for the user's.
+    const data = createEmptyFolder(t);
+    const flags = ['--node', join(packageRoot, 'chapters/09-clients/clients.ts')];
+    await withCluster(data, flags, async (processes, client) => {
+      await client.set('x', '1');
+      const leader = await processes.leader();
+      await processes.crash(leader.id);
+      t.equal(await client.get('x'), '1');
+    });
+
+    const { problem, gap, steps } = replayRecords(data, undefined, clients);
+    t.deepEqual([problem, gap], [undefined, undefined], `no problem or gap in ${steps} steps`);
+
+    const withoutNode = replayRecords(data);
+    t.equal(withoutNode.problem, undefined);
+    t.match(withoutNode.gap ?? '', /pass the same program with `--node`/);
+
+    markAsBuiltIn(data);
+    const withWrongRules = replayRecords(data);
+    // "After step 5: node A received {…}, but the message sent in the replay was {…}"
+    t.match(withWrongRules.problem ?? '', /After step/, 'other rules are noticed');
+  },
+);

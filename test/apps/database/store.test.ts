@@ -1,4 +1,7 @@
-// The store and its sessions stay within their limits, and entries from before the limits give the state that they always gave.
+// The database's state machine: a key-value store (`machine`), and for each client a *session* with
+// its latest sequence number and result, so that a retry is not executed twice. Both are limited in
+// size once `useLimitsCommand` is applied. Entries before that command must give the same state as
+// in the releases that wrote them.
 
 import test from 'tape';
 import {
@@ -19,140 +22,214 @@ import {
 import { changesSince } from '../../../lib/node/table.ts';
 import { longTest } from '../../tiers.ts';
 
-function storeOf(machine = {}, isLimited = true) {
-  const store = new LimitedStore({ machine, sessions: {} });
-  if (isLimited) store.executeOnce({ command: useLimitsCommand });
+/** A store that has not applied `useLimitsCommand`. */
+const createLegacyStore = (machine = {}) => new LimitedStore({ machine, sessions: {} });
+
+function createStore(machine = {}) {
+  const store = createLegacyStore(machine);
+  store.executeOnce({ command: useLimitsCommand });
   return store;
 }
 
+/** Executes a command, and returns its result. For a write that succeeds, that is the new value. */
 const write = (store, command, client, sequence = 1) =>
   store.executeOnce({ command, client, sequence })?.result;
 
-function othersWrite(store, count, prefix = 'c') {
-  for (let number = 0; number < count; number++) write(store, 'x=other', `${prefix}${number}`);
+/** Has this many new clients each set x to "other". */
+function writeAsOtherClients(store, count) {
+  for (let number = 0; number < count; number++) write(store, 'x=other', `c${number}`);
 }
 
-const restarted = ({ machine, sessions }) =>
+/** Copies a store through JSON, as a restart from a snapshot does. */
+const restartedCopyOf = ({ machine, sessions }) =>
   new LimitedStore(JSON.parse(JSON.stringify({ machine, sessions: sessions.asRecord() })));
 
-/** A million bytes for each key, with what a key counts besides its text. */
-const large = 'v'.repeat(1_000_000 - 404);
+/** Under a key of 4 characters, this counts exactly 1 MB, since each key costs 400 bytes extra. */
+const megabyteValue = 'v'.repeat(1_000_000 - 400 - 4);
+
+/** Contents of this many megabytes, under the keys k100, k101, and so on. */
 const megabytes = (count) =>
-  Object.fromEntries(Array.from({ length: count }, (_, key) => [`k${key + 100}`, large]));
+  Object.fromEntries(Array.from({ length: count }, (_, key) => [`k${key + 100}`, megabyteValue]));
+
+const maxMegabytes = maxStoreBytes / 1e6;
+
+longTest('a client that names itself is forgotten once `maxSessions` others have written', (t) => {
+  // Ann is followed by `maxSessions` clients, and Ben by one fewer.
+  const original = createStore();
+  write(original, 'x=ann', 'ann');
+  write(original, 'x=ben', 'ben');
+  writeAsOtherClients(original, maxSessions - 1);
+
+  for (const store of [restartedCopyOf(original), original]) {
+    const bensRetry = write(store, 'x=ben', 'ben');
+    t.equal(bensRetry, 'ben');
+    t.equal(store.machine.x, 'other', "Ben's retry is not executed");
+
+    write(store, 'x=ann', 'ann');
+    t.equal(store.machine.x, 'ann', "Ann's retry is executed again");
+  }
+  t.end();
+});
 
 longTest(
-  'a client that names itself is remembered until as many others have written as there are sessions',
+  'a name from the cluster works only from its registration until its session is gone',
   (t) => {
-    const store = storeOf();
-    write(store, 'x=ann', 'ann');
-    write(store, 'x=ben', 'ben');
-    othersWrite(store, maxSessions - 1);
-    for (const each of [restarted(store), store]) {
-      t.equal(write(each, 'x=ben', 'ben'), 'ben');
-      t.equal(each.machine.x, 'other');
-      write(each, 'x=ann', 'ann');
-      t.equal(each.machine.x, 'ann');
-    }
+    const store = createStore();
+    const name = `session-${'0'.repeat(32)}`;
+
+    const beforeRegistration = write(store, 'x=1', name);
+    t.equal(beforeRegistration, noSessionResult);
+
+    // A node sends the registration under a client name of its own.
+    write(store, buildRegisterCommand(name), 'front');
+    const afterRegistration = write(store, 'x=1', name);
+    t.equal(afterRegistration, '1');
+
+    writeAsOtherClients(store, maxSessions);
+    const retry = write(store, 'x=1', name);
+    const nextWrite = write(store, 'x=2', name, 2);
+    t.deepEqual([retry, nextWrite], [noSessionResult, noSessionResult]);
+    t.equal(store.machine.x, 'other');
     t.end();
   },
 );
 
-longTest('a registered client is refused once its session is gone', (t) => {
-  const [store, name] = [storeOf(), `session-${'0'.repeat(32)}`];
-  t.equal(write(store, 'x=1', name), noSessionResult, 'or before it exists');
-  write(store, buildRegisterCommand(name), 'front');
-  t.equal(write(store, 'x=1', name), '1');
-  othersWrite(store, maxSessions);
-  t.deepEqual(
-    [write(store, 'x=1', name), write(store, 'x=2', name, 2)],
-    [noSessionResult, noSessionResult],
-  );
-  t.equal(store.machine.x, 'other');
-  t.end();
-});
+test('before `useLimitsCommand`, size is unlimited, and only `legacyMaxSessions` are kept', (t) => {
+  const store = createLegacyStore(megabytes(maxMegabytes));
 
-test('entries from before the limits are executed as they were then', (t) => {
-  const store = storeOf(megabytes(100), false);
-  t.equal(write(store, 'x=ann', 'ann'), 'ann', 'beyond the size');
-  othersWrite(store, legacyMaxSessions);
+  const result = write(store, 'x=ann', 'ann');
+
+  t.equal(result, 'ann', 'a write beyond the size limit succeeds');
+
+  writeAsOtherClients(store, legacyMaxSessions);
   write(store, 'x=ann', 'ann');
-  t.equal(store.machine.x, 'ann', 'and twice');
+
+  t.equal(store.machine.x, 'ann', 'Ann was forgotten, so her retry is executed again');
   t.end();
 });
 
-test('a session does not keep a long value, and a retry still gets it', (t) => {
-  const store = storeOf({}, false);
-  write(store, `x=${large}`, 'ann');
+test('a session keeps only the hash of a long result, from which a retry gets the value', (t) => {
+  // Ann writes before the limits are turned on, and Ben afterward.
+  const store = createLegacyStore();
+  const annsCommand = `x=${megabyteValue}`;
+  write(store, annsCommand, 'ann');
   store.executeOnce({ command: useLimitsCommand });
-  write(store, `y=${large}`, 'ben');
-  t.ok(JSON.stringify(store.sessions.asRecord()).length < 300);
-  t.ok(restoreHashedResult(write(store, `x=${large}`, 'ann'), `x=${large}`) === large);
+  write(store, `y=${megabyteValue}`, 'ben');
+
+  t.ok(JSON.stringify(store.sessions.asRecord()).length < 300, 'the sessions are small');
+
+  const hashedResult = write(store, annsCommand, 'ann');
+
+  // `t.equal` would print megabytes if it failed.
+  t.ok(restoreHashedResult(hashedResult, annsCommand) === megabyteValue, 'the value is restored');
   t.end();
 });
 
-test('a write beyond the size is refused, also when it is sent again after there is room', (t) => {
-  const store = storeOf(megabytes(maxStoreBytes / 1e6 - 1));
-  const { machine } = store;
-  t.equal(write(store, `last=${large}v`, 'ann'), storeFullResult);
-  t.notEqual(write(store, `fits=${large}`, 'ben'), storeFullResult);
-  t.equal(write(store, 'x=', 'ben', 2), storeFullResult);
-  t.equal(changesSince(machine, store.machine)?.length, 1, 'a refusal does not copy the store');
+test('a write beyond the size limit is refused, and so is its retry after there is room', (t) => {
+  // There is room for exactly 1 MB.
+  const store = createStore(megabytes(maxMegabytes - 1));
+  const machineAtStart = store.machine;
+  const annsCommand = `last=${megabyteValue}v`;
+
+  const oneByteTooMany = write(store, annsCommand, 'ann');
+  const exactFit = write(store, `fits=${megabyteValue}`, 'ben');
+  const emptyValue = write(store, 'x=', 'ben', 2);
+
+  t.equal(oneByteTooMany, storeFullResult);
+  t.notEqual(exactFit, storeFullResult);
+  t.equal(emptyValue, storeFullResult);
+  // Only the key `fits` is new. For a copy, `changesSince` would return undefined.
+  t.equal(
+    changesSince(machineAtStart, store.machine)?.length,
+    1,
+    'a refusal does not copy the store',
+  );
+
   write(store, `k100=${deletedMarker}`, 'ben', 3);
-  t.equal(write(store, 'x=1', 'ben', 4), '1');
+  const afterDeletion = write(store, 'x=1', 'ben', 4);
+
+  t.equal(afterDeletion, '1');
+
+  // After this deletion, Ann's write would fit, but her session repeats the first result.
   write(store, `k101=${deletedMarker}`, 'ben', 5);
-  t.equal(write(store, `last=${large}v`, 'ann'), storeFullResult);
+  const annsRetry = write(store, annsCommand, 'ann');
+
+  t.equal(annsRetry, storeFullResult);
   t.end();
 });
 
-test('a store above the size can only shrink', (t) => {
-  const store = storeOf(megabytes(103));
+test('a store above the size limit of 100 MB can only shrink', (t) => {
+  const store = createStore(megabytes(103));
+  const steps = [
+    { command: 'x=1', expected: storeFullResult },
+    { command: 'k100=short', expected: 'short' }, // This leaves just over 102 MB.
+    { command: `k101=${deletedMarker}`, expected: deletedMarker },
+    { command: 'x=1', expected: storeFullResult },
+    { command: `k102=${deletedMarker}`, expected: deletedMarker },
+    { command: `k103=${deletedMarker}`, expected: deletedMarker }, // This leaves just over 99 MB.
+    { command: 'x=1', expected: '1' },
+  ];
+
+  const results = steps.map(({ command }, index) => write(store, command, 'ann', index + 1));
+
   t.deepEqual(
-    [
-      'x=1',
-      'k100=short',
-      `k101=${deletedMarker}`,
-      'x=1',
-      `k102=${deletedMarker}`,
-      `k103=${deletedMarker}`,
-      'x=1',
-    ].map((command, place) => write(store, command, 'ann', place + 1)),
-    [storeFullResult, 'short', deletedMarker, storeFullResult, deletedMarker, deletedMarker, '1'],
+    results,
+    steps.map(({ expected }) => expected),
   );
   t.end();
 });
 
-test('deleted keys do not pile up, and a restart does not change when they go', (t) => {
-  const remove = (store, from, to) => {
-    for (let key = from; key < to; key++)
-      store.executeOnce({ command: `${key}${'k'.repeat(100_000)}=${deletedMarker}` });
-    return Object.keys(store.machine).length;
-  };
-  const store = storeOf({ kept: '1' });
-  remove(store, 0, 10);
-  t.deepEqual([remove(restarted(store), 10, 105), remove(store, 10, 105)], [6, 6]);
+/** Deletes the keys numbered `from` to `to - 1`. Each leaves a marker of just over 100 kB. */
+function deleteLongKeys(store, from, to) {
+  for (let number = from; number < to; number++) {
+    store.executeOnce({ command: `${number}${'k'.repeat(100_000)}=${deletedMarker}` });
+  }
+}
+
+test('the markers of deleted keys are dropped at 10 MB, with or without a restart', (t) => {
+  const store = createStore({ kept: '1' });
+  deleteLongKeys(store, 0, 10);
+  const restarted = restartedCopyOf(store);
+
+  deleteLongKeys(restarted, 10, 105);
+  deleteLongKeys(store, 10, 105);
+
+  // The 100th deletion drops all markers. What remains is the 5 later markers, and `kept`.
+  const keyCounts = [restarted, store].map(({ machine }) => Object.keys(machine).length);
+  t.deepEqual(keyCounts, [6, 6]);
   t.equal(store.machine.kept, '1');
   t.end();
 });
 
-longTest(
-  'every table of sessions stays what a copied map would be, whichever is continued',
-  (t) => {
-    let seed = 1;
-    const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
-    const versions = [[SessionTable.of({}), new Map()]];
-    for (let sequence = 1; sequence < 3000; sequence++) {
-      const [table, before] = versions.at(below(400) === 0 ? below(versions.length) : -1);
-      const [client, session] = [`c${below(12)}`, { sequence, result: null }];
-      const others = [...before].filter(([name]) => name !== client);
-      versions.push([
-        table.with(client, session).latest(8),
-        new Map([...others, [client, session]].slice(-8)),
-      ]);
-    }
-    const isRight = ([table, map]) =>
-      table.size === map.size &&
-      JSON.stringify(table.asRecord()) === JSON.stringify(Object.fromEntries(map));
-    t.ok(versions.every(isRight));
-    t.end();
-  },
-);
+longTest('each version of a SessionTable equals a copied Map, also after branching off', (t) => {
+  // This is the Park-Miller random number generator.
+  let seed = 1;
+  const randomBelow = (limit) => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed % limit;
+  };
+  const clientCount = 12;
+  const capacity = 8;
+
+  // Tables share their storage with their descendants. Each version pairs one with a plain Map.
+  const versions = [{ table: SessionTable.of({}), map: new Map() }];
+  for (let sequence = 1; sequence < 3000; sequence++) {
+    // One update in 400 starts from a random earlier version instead of the latest.
+    const branchesOff = randomBelow(400) === 0;
+    const { table, map } = versions.at(branchesOff ? randomBelow(versions.length) : -1);
+    const client = `c${randomBelow(clientCount)}`;
+    const session = { sequence, result: null };
+
+    const others = [...map].filter(([name]) => name !== client);
+    versions.push({
+      table: table.with(client, session).latest(capacity),
+      map: new Map([...others, [client, session]].slice(-capacity)),
+    });
+  }
+
+  const matchesItsMap = ({ table, map }) =>
+    table.size === map.size &&
+    JSON.stringify(table.asRecord()) === JSON.stringify(Object.fromEntries(map));
+  t.ok(versions.every(matchesItsMap));
+  t.end();
+});

@@ -1,4 +1,5 @@
-// Runs the command until a test ends, and types into it. `cluster --own` grades only briefly here.
+// Runs the raft-notebook command as a child process, and types into it as a user would.
+// `cluster --own` grades the user's node first, and `shortGradingEnv` keeps that grading brief.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,25 +8,44 @@ import type { Test } from 'tape';
 import { cliPath, envOutsideNpm } from '../cli/command.ts';
 import { shortGradingEnv } from '../cli/short-gradings.ts';
 
+/** Starts the command, which is stopped when the test ends. */
 export function startInteractiveCli(t: Test, cwd: string, args: readonly string[]) {
   const child = spawn(process.execPath, [cliPath, ...args], {
     cwd,
     env: { ...envOutsideNpm, ...shortGradingEnv },
   });
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (part) => {
+      output += part;
+    });
+  }
+
+  /** Resolves to the exit code and all output, once the command has ended. */
   const ended = once(child, 'close').then(([code]) => ({ code, output }));
-  const stop = async (signal?: NodeJS.Signals) => void (child.kill(signal), await ended);
+
+  async function stop(signal?: NodeJS.Signals) {
+    child.kill(signal);
+    await ended;
+  }
   t.teardown(() => stop());
-  /** Types the lines, and waits until the command says something that matches. Returns all that it has said. */
-  const type = async (lines: string, expected: RegExp) => {
+
+  /**
+   * Types the lines, and asserts that the output from then on matches within three minutes, and
+   * before the command ends. Returns all output since the command started.
+   */
+  async function type(lines: string, expected: RegExp) {
     const start = output.length;
+    const newOutput = () => output.slice(start);
     child.stdin.write(lines);
-    const end = performance.now() + 180_000;
-    const mayCome = () => child.exitCode === null && performance.now() < end;
-    while (!expected.test(output.slice(start)) && mayCome()) await setTimeout(20);
-    t.match(output.slice(start), expected);
+
+    const deadline = performance.now() + 180_000;
+    const mayPrintMore = () => child.exitCode === null && performance.now() < deadline;
+    while (!expected.test(newOutput()) && mayPrintMore()) await setTimeout(20);
+
+    t.match(newOutput(), expected);
     return output;
-  };
+  }
+
   return { ended, stop, type };
 }
