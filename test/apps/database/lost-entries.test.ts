@@ -77,7 +77,7 @@ test('a follower that has lost entries is named once, and gets only heartbeats u
   t.ok(afterLoss <= heartbeats + 1, `${afterLoss} messages, and ${heartbeats} before`);
   t.equal(printed.length, 1);
   // "Node C has lost log entries: it acknowledged entries up to index 2, but … Stop C, remove C
-  // from the running cluster, and then add a new, empty node under a name that has never been used."
+  // from the running cluster, and then add … under a name that has never been used."
   t.match(
     printed.join(),
     /^Node C has lost log entries: .* index 2,.* remove C .* never been used/,
