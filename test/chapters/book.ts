@@ -1,4 +1,6 @@
-// The tests that every chapter has: its stored traces replay, its runs end as they say, and its node reaches its goals.
+// Registers the tests that every chapter has. A scenario is a scripted run that a lesson tells, and
+// a trace is its recording in traces/. A trial is a seeded run in which the chapter's node must
+// reach a goal, such as electing a leader, by a deadline.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
@@ -14,10 +16,13 @@ import { playTrial } from '../../lib/trials/trial.ts';
 import { replayFolder, formatShare } from '../stored-traces.ts';
 import { chapterNamed, withFrozenInputs, runNamed } from '../support.ts';
 
+const trialSeed = 7;
+
 export function testChapter(name: string): void {
   const chapter = chapterNamed(name);
   const { title, node, scenarios, trials, rubric, rulesFrom } = chapter;
-  let replayed = 0;
+  // The first test sets this. The last one only prints it, in the chapter's summary line.
+  let replayedCount = 0;
 
   test(`the stored traces of ${name} replay through today's rules`, async (t) => {
     const runs = scenarios.map((scenario) => ({
@@ -25,40 +30,44 @@ export function testChapter(name: string): void {
       node: resolveChapterNode(chapter, scenario),
       again: () => runNamed(name, scenario.name).trace,
     }));
-    replayed = replayFolder(t, `traces/${name}`, runs, 'npm run walkthroughs');
+
+    // This asserts that each trace is unchanged. A failure names the command that records it anew.
+    replayedCount = replayFolder(t, `traces/${name}`, runs, 'npm run walkthroughs');
   });
 
-  for (const scenario of listAllScenarios(chapter))
-    test(`the run ${name}/${scenario.name} ends as it says`, async (t) => {
+  for (const scenario of listAllScenarios(chapter)) {
+    test(`the run ${name}/${scenario.name} ends with the outcome that it declares`, async (t) => {
+      // Some scenarios show how a property is violated. All others must keep every property.
       const { violates } = scenario.outcome;
-      const { violation, unreached, skipped } = replayBehavior(
-        runNamed(name, scenario.name).trace,
-        withFrozenInputs(resolveChapterNode(chapter, scenario)),
+      const properties =
         violates === undefined
           ? listChapterProperties(chapter)
-          : [getPropertyByName(violates, chapters)],
-      );
+          : [getPropertyByName(violates, chapters)];
+      const { trace } = runNamed(name, scenario.name);
+      const scenarioNode = withFrozenInputs(resolveChapterNode(chapter, scenario));
+
+      const { violation, unreached, skipped } = replayBehavior(trace, scenarioNode, properties);
+
       t.equal(violation?.property, violates, 'it violates only what it says');
       t.deepEqual([...unreached, ...skipped], [], 'it reaches its outcome');
     });
+  }
 
-  test(`the node of ${name} reaches its goals`, async (t) => {
-    // A chapter without rules of its own has no goals of its own.
-    const reached = (rulesFrom ? [] : trials).filter((trial) => {
-      const { problem } = playTrial(
-        trial,
-        node,
-        7,
-        listChapterProperties(chapter),
-        rubric.abilities,
-      );
+  test(`the node of ${name} reaches the goal of each trial`, async (t) => {
+    // A chapter that takes its rules from another has no goals of its own.
+    const ownTrials = rulesFrom ? [] : trials;
+    const properties = listChapterProperties(chapter);
+
+    let reachedCount = 0;
+    for (const trial of ownTrials) {
+      const { problem } = playTrial(trial, node, trialSeed, properties, rubric.abilities);
+
       t.equal(problem, undefined, trial.name);
-      return problem === undefined;
-    });
-    const traces = `${formatShare(replayed, scenarios.length, 'trace')} replayed`;
-    const goals = rulesFrom
-      ? ''
-      : `, ${formatShare(reached.length, trials.length, 'goal')} reached`;
+      if (problem === undefined) reachedCount++;
+    }
+
+    const traces = `${formatShare(replayedCount, scenarios.length, 'trace')} replayed`;
+    const goals = rulesFrom ? '' : `, ${formatShare(reachedCount, trials.length, 'goal')} reached`;
     t.comment(`${parseChapterNumber(name)} ${title}: ${traces}${goals}`);
   });
 }

@@ -1,4 +1,6 @@
-// What a challenge shows and says when a player leaves the path of our solution.
+// In a challenge, a reader plays the network, move by move. These tests check what the game shows
+// and says along the way, mostly off the path of our solution. A talk, such as `talk A B`, is a
+// move that delivers the messages among some nodes. The challenges are in chapters/*/scenarios/.
 
 import test from 'tape';
 import { buildChallengeSetting } from '../../apps/website/browser/challenges/setting.ts';
@@ -14,7 +16,7 @@ import { formatChallenge } from '../../lib/stepper/open-challenge.ts';
 import { computeNodeGrouping } from '../../lib/presentation/picture/groups.ts';
 import { listStillMessageGroups } from '../../lib/presentation/picture/message-groups.ts';
 
-/** Plays these moves, or else the solution. */
+/** Plays these moves, or else the solution. `moment` is the state of the cluster at the end. */
 function play(name: string, moves?: string[]) {
   const chapter = chapters.find(({ challenges }) => challenges?.some((each) => each.name === name));
   const challenge = chapter.challenges.find((each) => each.name === name);
@@ -22,6 +24,10 @@ function play(name: string, moves?: string[]) {
   return { chapter, challenge, played, moment: listAttemptMoments(played).at(-1) };
 }
 
+/**
+ * In vote-twice, A and C are candidates. B elects A and stores its no-op, and then forgets its vote
+ * in a crash. It is free to vote again, but refuses C, whose log lacks that no-op.
+ */
 const restartWithNoOp = ['talk A B', 'crash B', 'restart B'];
 
 test('the terminal says who has refused a vote in a talk, and which condition has failed', (t) => {
@@ -31,6 +37,7 @@ test('the terminal says who has refused a vote in a talk, and which condition ha
     buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
   );
 
+  // "Refused B refuses to vote for C: its own log is more up to date than C's. The condition “…"
   t.match(
     printed.replaceAll(/\s+/g, ' '),
     /Refused B refuses to vote for C: .* “the candidate's log is at least as up to date” of the rule grant-vote/,
@@ -51,6 +58,8 @@ test('a single delivery that is refused names the condition', (t) => {
 test('nodes that refuse a pre-vote for the same reason share one explanation', (t) => {
   const { played, moment } = play('comeback', ['heal', 'timeout C', 'talk A B C']);
 
+  // "A would not vote for C: its own log is more up to date than C's. The condition “…” of the
+  // rule grant-pre-vote is not met. B refuses, too."
   t.match(
     describeRefusalsInTalk(played, moment.step),
     /^A would not vote for C: .* of the rule grant-pre-vote is not met\. B refuses, too\.$/,
@@ -59,6 +68,7 @@ test('nodes that refuse a pre-vote for the same reason share one explanation', (
 });
 
 test('a talk does not mention a refused vote that the winner did not need', (t) => {
+  // A wins with B's vote, so it doesn't matter that C has voted for itself.
   const { played, moment } = play('vote-twice', ['talk A B C']);
 
   t.equal(moment.world.states.A.role, 'leader');
@@ -82,7 +92,7 @@ test('a talk mentions a refused vote even if the voter has adopted a term', (t) 
 
   t.match(
     describeRefusalsInTalk(played, moment.step),
-    /^B refuses to vote for C: its own log is more/,
+    /^B refuses to vote for C: its own log is more up to date/,
   );
   t.end();
 });
@@ -94,21 +104,23 @@ test('the terminal draws the no-op that has cost a candidate a vote', (t) => {
     buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
   );
 
+  // "B  follower  1      1:no-op  has restarted"
   t.match(printed, /B +follower.*1:no-op/);
   t.end();
 });
 
-test('the labels of a link account for every message that a player can deliver', (t) => {
+test('the labels between two nodes count every message in flight, even one that is not drawn', (t) => {
+  // A sends B three messages: a heartbeat, one entry, and two entries. Only two get a label.
   const moves = ['heartbeat A', 'ask A x=1', 'ask A x=1'];
   const { moment } = play('late-eraser', moves);
 
-  const parcels = listStillMessageGroups({
+  const groups = listStillMessageGroups({
     moment,
     features: { logs: true },
     showsEveryMessage: true,
   });
 
-  const toB = parcels.filter(({ shown }) => shown.to === 'B');
+  const toB = groups.filter(({ shown }) => shown.to === 'B');
   t.deepEqual(
     toB.map(({ label }) => label),
     ['2 entries', 'x=1 and 1 more'],
@@ -127,7 +139,7 @@ test('the terminal draws an old heartbeat beside a newer entry', (t) => {
   t.end();
 });
 
-test('Ann gets the answer of a node that does not name its client', (t) => {
+test("a command is shown as done for Ann, although the node's answer names no client", (t) => {
   const { moment } = play('execute-twice');
 
   const appends = moment.exchanges.filter(({ command }) => command === 'x+=0');
@@ -139,9 +151,10 @@ test('Ann gets the answer of a node that does not name its client', (t) => {
   t.end();
 });
 
-test('the label of an append says what it does, and its name stays as links store it', (t) => {
+test('the move that asks for x+=0 has a label that explains the command', (t) => {
   const { challenge, moment } = play('execute-twice', []);
 
+  // Shared links store a move by its name, so only the label may have the explanation.
   const move = listPossibleMoves(moment.world, challenge.powers).find(
     ({ name }) => name === 'ask B Ann x+=0',
   );
@@ -150,15 +163,18 @@ test('the label of an append says what it does, and its name stays as links stor
   t.end();
 });
 
-test('in the bug of 2015, A stays on the left, and the frame of B keeps its color', (t) => {
+test("in every picture of bug-of-2015, A is on the left, and the frame of B's voters has one color", (t) => {
   const { chapter, challenge } = play('bug-of-2015', []);
 
   const groupings = buildChallengeSetting(chapter, challenge).scenes.map(computeNodeGrouping);
 
+  // A zone is a set of nodes that are drawn together, and an outline is a frame around zones.
   const framesOfB = groupings.flatMap(({ outlines }) =>
     outlines.filter(({ label }) => label === 'B’s voters'),
   );
-  t.deepEqual(new Set(framesOfB.map(({ look }) => look)), new Set(['old']));
-  t.deepEqual(new Set(groupings.map(({ zones }) => zones[0][0])), new Set(['A']));
+  const looksOfFrame = new Set(framesOfB.map(({ look }) => look));
+  const leftmostNodes = new Set(groupings.map(({ zones }) => zones[0][0]));
+  t.deepEqual(looksOfFrame, new Set(['old']), 'the frame always has the color of the old voters');
+  t.deepEqual(leftmostNodes, new Set(['A']));
   t.end();
 });

@@ -1,31 +1,49 @@
-// No win can be found from a position that a challenge calls lost. CHALLENGE_GAMES sets the number of random games for each.
+// In a challenge, a reader plays the network, move by move, and the game says when no win is
+// possible anymore. This test plays random games, and searches for a win from each position that
+// is called lost. CHALLENGE_GAMES sets the number of random games for each challenge.
 
 import test from 'tape';
 import { randomFrom } from '../../lib/cluster/random.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
 import { games, randomGame, winFrom } from './challenges-search.ts';
 
-const count = Number(process.env.CHALLENGE_GAMES ?? 6);
+const gamesPerChallenge = Number(process.env.CHALLENGE_GAMES ?? 6);
+
+/** How many random continuations the search tries from one position. */
 const playouts = 16;
 
 test('the search finds no win after a losing move, though it finds wins before such moves', (t) => {
-  let [losses, winsBefore] = [0, 0];
+  let lossCount = 0;
+  let winsBeforeLoss = 0;
+
   for (const game of games) {
     const { chapter, challenge } = game;
     const random = randomFrom(1);
-    const wrong = [];
-    for (let round = 0; round < count; round++) {
-      const { made, isWon } = randomGame(game, random);
+    const falseLosses = [];
+
+    for (let round = 0; round < gamesPerChallenge; round++) {
+      const { made: moves, isWon } = randomGame(game, random);
       // A win would clear the loss, so the winning move is left out.
-      const { lost } = playAttempt(chapter, challenge, isWon ? made.slice(0, -1) : made);
+      const { lost } = playAttempt(chapter, challenge, isWon ? moves.slice(0, -1) : moves);
       if (!lost) continue;
-      losses++;
-      const win = isWon ? made : winFrom(game, made.slice(0, lost.afterMove + 1), random, playouts);
-      if (win) wrong.push({ ...lost, win });
-      if (winFrom(game, made.slice(0, lost.afterMove), random, playouts)) winsBefore++;
+      lossCount++;
+
+      const throughLosingMove = moves.slice(0, lost.afterMove + 1);
+      const win = isWon ? moves : winFrom(game, throughLosingMove, random, playouts);
+      if (win) falseLosses.push({ ...lost, win });
+
+      const beforeLosingMove = moves.slice(0, lost.afterMove);
+      const earlierWin = winFrom(game, beforeLosingMove, random, playouts);
+      if (earlierWin) winsBeforeLoss++;
     }
-    t.deepEqual(wrong, [], challenge.name);
+
+    t.deepEqual(falseLosses, [], challenge.name);
   }
-  t.ok(winsBefore > losses / 2, `it wins from just before ${winsBefore} of ${losses} losing moves`);
+
+  // A search that is too weak to find wins would make the assertions above meaningless.
+  t.ok(
+    winsBeforeLoss > lossCount / 2,
+    `it wins from just before ${winsBeforeLoss} of ${lossCount} losing moves`,
+  );
   t.end();
 });

@@ -1,4 +1,6 @@
-// Every challenge can be won in as many moves as its par says, and only because of what its nodes lack.
+// In a challenge, a reader plays the network, move by move, usually against nodes with a flaw, such
+// as a missing rule. These tests check that each challenge's stored solution wins without a
+// needless move, and only because of that flaw.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
@@ -10,31 +12,46 @@ import { longTest } from '../tiers.ts';
 longTest('the solution of each challenge wins with its last move, and needs every move', (t) => {
   for (const { chapter, challenge } of games) {
     const { name, solution } = challenge;
+
     const { moves, wonAt } = playAttempt(chapter, challenge, solution);
-    const made = moves.filter(({ isPossible }) => isPossible).map((move) => move.name);
-    t.deepEqual(made, solution, `${name}: every move is possible`);
+    const needlessMoves = solution.filter((_, index) => {
+      const withoutMove = solution.toSpliced(index, 1);
+      return playAttempt(chapter, challenge, withoutMove).wonAt;
+    });
+
+    // An attempt ends at the win, so an early win would leave out some moves here.
+    const madeMoves = moves.filter(({ isPossible }) => isPossible).map((move) => move.name);
+    t.deepEqual(madeMoves, solution, `${name}: every move is possible`);
     t.ok(wonAt, `${name}: it wins`);
-    const needless = solution.filter(
-      (_, place) => playAttempt(chapter, challenge, solution.toSpliced(place, 1)).wonAt,
-    );
-    t.deepEqual(needless, [], `${name}: no move can be left out`);
+    t.deepEqual(needlessMoves, [], `${name}: no move can be left out`);
   }
   t.end();
 });
 
-longTest('where the nodes lack something, the same moves fail against the real rules', (t) => {
-  for (const { chapter, challenge } of games.filter(({ challenge }) =>
-    findChallengeFlaw(challenge),
-  )) {
-    const { wonAt } = playAttempt(chapter, challenge, challenge.solution, true);
+longTest('the solution of a challenge with a flaw does not win against the real rules', (t) => {
+  const gamesWithFlaw = games.filter(({ challenge }) => findChallengeFlaw(challenge));
+  const useRealRules = true;
+
+  for (const { chapter, challenge } of gamesWithFlaw) {
+    const { wonAt } = playAttempt(chapter, challenge, challenge.solution, useRealRules);
+
     t.equal(wonAt, undefined, challenge.name);
   }
   t.end();
 });
 
-test('chapters 1 to 11 have at least two challenges each, with hints and with names of their own', (t) => {
-  for (const { name, challenges = [] } of chapters.slice(0, 11))
-    t.ok(challenges.length >= 2 && challenges.every(({ hints }) => hints.length >= 2), name);
-  t.equal(new Set(games.map(({ challenge }) => challenge.name)).size, games.length);
+test('chapters 1 to 11 have at least two challenges each, all with at least two hints', (t) => {
+  for (const { name, challenges = [] } of chapters.slice(0, 11)) {
+    const haveEnoughHints = challenges.every(({ hints }) => hints.length >= 2);
+
+    t.ok(challenges.length >= 2 && haveEnoughHints, name);
+  }
+  t.end();
+});
+
+test('no two challenges have the same name', (t) => {
+  const distinctNames = new Set(games.map(({ challenge }) => challenge.name));
+
+  t.equal(distinctNames.size, games.length);
   t.end();
 });

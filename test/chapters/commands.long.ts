@@ -1,4 +1,6 @@
-// Every command in a lesson works in a checkout, and in a project from `init`. test/package.long.ts tests that npx finds it in both.
+// Every command that a reader is told to type must work, both in a checkout of this repository and
+// in a project from `init`. The commands come from the lessons, the headers of exercises, and the
+// walkthroughs (the generated pages in traces/). test/package.long.ts tests that npx finds them.
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -14,74 +16,100 @@ import { chapterNamed } from '../support.ts';
 import { isNightly } from '../tiers.ts';
 
 /**
- * The arguments of each command, without a comment after it. A run.ts counts as `run`, which needs no new process:
- * test/apps/cli/run-chapter.long.ts compares the two, and own-project.long.ts finds each file that a page names.
+ * Finds the arguments of each `npx raft-notebook …` or `npx tsx …` in a text. A command ends at a
+ * backtick, at the end of its line, or at the two spaces before a comment.
+ *
+ * `npx tsx chapters/01-roles/run.ts` becomes `run 01-roles`, which needs no new process.
+ * test/apps/cli/run-chapter.long.ts compares the two, and own-project.long.ts finds each file that
+ * a page names.
  */
-const commandsIn = (text: string): string[] =>
+const findCommands = (text: string): string[] =>
   [...text.matchAll(/npx (?:raft-notebook |(?=tsx ))(.*?)(?= {2}|`|$)/gm)].map(([, args]) =>
     args.replace(/^tsx chapters\/(\d\d-[\w-]+)\/run\.ts/, 'run $1'),
   );
 
-const wordsOf = (args: string) => args.match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ''));
+/** Splits at spaces, as a shell does: a text in double quotes is one word, without the quotes. */
+const splitWords = (command: string) =>
+  command.match(/"[^"]*"|\S+/g).map((word) => word.replace(/"/g, ''));
 
 const pagesIn = (folder: string) => listMarkdownPages().filter((file) => file.startsWith(folder));
 
-/** One generator writes the commands of a folder, so its last one stands for all. */
-function ofWalkthroughs(): string[] {
-  const all = pagesIn('traces/').flatMap((file) =>
-    commandsIn(readPackageFile(file))
-      .filter((args) => args.startsWith('run '))
-      .map((args) => [isNightly ? args : dirname(file), args] as const),
-  );
-  return [...new Map(all).values()];
+/**
+ * Lists the `run` commands of the walkthroughs. One generator writes all those of a folder, so its
+ * last one stands for the rest, except in the nightly tests.
+ */
+function listWalkthroughCommands(): string[] {
+  const lastCommands = new Map<string, string>();
+  for (const page of pagesIn('traces/')) {
+    for (const command of findCommands(readPackageFile(page))) {
+      if (!command.startsWith('run ')) continue;
+      lastCommands.set(isNightly ? command : dirname(page), command);
+    }
+  }
+  return [...lastCommands.values()];
 }
 
-/** The reader has solved chapter 8, and has a second file for the capstone. */
-async function tryCommands(t: test.Test, cwd: string, solution: string): Promise<void> {
+/** Adds what some commands assume: a solved chapter 8, and a second file for the capstone. */
+function setUpReaderFiles(cwd: string, chapter8Solution: string): void {
   runCliIn(cwd, ['init', '.']);
-  const headers = ['exercise', 'bug'].map((name) =>
-    readFileSync(join(cwd, `chapters/03-voting/${name}.ts`), 'utf8'),
-  );
-  writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), solution);
+  writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), chapter8Solution);
   cpSync(join(cwd, 'capstone/raft.ts'), join(cwd, 'attempt.ts'));
-  const ofLessons = pagesIn('chapters/').map(readPackageFile).flatMap(commandsIn);
-  t.ok(ofLessons.includes('run 01-roles'));
-  for (const args of new Set([...ofLessons, ...headers.flatMap(commandsIn), ...ofWalkthroughs()])) {
-    const words = wordsOf(args);
-    const [name] = words;
-    // These need the reader's whole Raft. test/apps/database/capstone.long.ts runs clusters of such programs.
-    if (words.includes('--node') || words.includes('--exec')) continue;
-    if (name === 'cluster') {
-      const cluster = startInteractiveCli(t, cwd, [...words, '--port', `${port}`]);
-      await cluster.type('', /Type a command/);
-      await cluster.stop();
-      continue;
-    }
-    const { status, stdout, stderr } = runCliIn(
-      cwd,
-      name === 'watch' ? [...words, '--once'] : words,
-    );
-    // A blank exercise fails, and so may the lesson's logs.
-    const allowed = ['watch', 'grade', 'check-log'].includes(name) ? [0, 1] : [0];
-    t.ok(allowed.includes(status) && stdout !== '', `${args} ${stderr}`);
+}
+
+async function assertCommandWorks(t: test.Test, cwd: string, command: string): Promise<void> {
+  const words = splitWords(command);
+  const [name] = words;
+
+  // These need the reader's whole Raft. test/apps/database/capstone.long.ts runs such programs.
+  if (words.includes('--node') || words.includes('--exec')) return;
+
+  // A cluster runs until it is stopped, so it only has to get as far as its prompt.
+  if (name === 'cluster') {
+    const cluster = startInteractiveCli(t, cwd, [...words, '--port', `${port}`]);
+    await cluster.type('', /Type a command/);
+    await cluster.stop();
+    return;
+  }
+
+  const args = name === 'watch' ? [...words, '--once'] : words;
+  const { status, stdout, stderr } = runCliIn(cwd, args);
+
+  // A blank exercise fails, and so may the lesson's logs.
+  const allowedStatuses = ['watch', 'grade', 'check-log'].includes(name) ? [0, 1] : [0];
+  t.ok(allowedStatuses.includes(status) && stdout !== '', `${command} ${stderr}`);
+}
+
+async function assertAllCommandsWork(t: test.Test, cwd: string): Promise<void> {
+  const inLessons = pagesIn('chapters/').map(readPackageFile).flatMap(findCommands);
+  const inHeaders = ['exercise.ts', 'bug.ts'].flatMap((file) =>
+    findCommands(readFileSync(join(cwd, 'chapters/03-voting', file), 'utf8')),
+  );
+  t.ok(inLessons.includes('run 01-roles'), 'the commands of the lessons are found');
+
+  for (const command of new Set([...inLessons, ...inHeaders, ...listWalkthroughCommands()])) {
+    await assertCommandWorks(t, cwd, command);
   }
 }
 
 const solution = solutionText(chapterNamed('08-persistence'));
 
 test('the commands of the lessons and the walkthroughs work in a checkout', async (t) => {
+  // The commands write files, so they get a copy of the parts of the repository that they read.
   const checkout = createFolderWith({});
-  // The commands write into it, so this is a copy of what they read there.
-  for (const part of ['package.json', 'chapters', 'lib'])
+  for (const part of ['package.json', 'chapters', 'lib']) {
     cpSync(join(packageRoot, part), join(checkout, part), { recursive: true });
-  await tryCommands(t, checkout, solution);
+  }
+  setUpReaderFiles(checkout, solution);
+
+  await assertAllCommandsWork(t, checkout);
 });
 
-test('the commands of the lessons and the walkthroughs work in a project', (t) =>
-  tryCommands(
-    t,
-    createFolderWith({}),
-    solution
-      .replaceAll("'../../", "'raft-notebook/")
-      .replaceAll("'../", "'raft-notebook/chapters/"),
-  ));
+test('the commands of the lessons and the walkthroughs work in a project', async (t) => {
+  const project = createFolderWith({});
+  const solutionWithPackageImports = solution
+    .replaceAll("'../../", "'raft-notebook/")
+    .replaceAll("'../", "'raft-notebook/chapters/");
+  setUpReaderFiles(project, solutionWithPackageImports);
+
+  await assertAllCommandsWork(t, project);
+});

@@ -1,4 +1,6 @@
-// Chapters 1 and 2 got their attacks after students had been graded on them, so those attacks must not cost a node its full marks.
+// An attack is a scripted run that exposes a mistake in one rule of an exercise. Earlier releases
+// graded chapters 1 and 2 without attacks, so a solution that has full marks without them must
+// also survive them. If one of these tests fails, an attack has probably become too strict.
 
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -12,70 +14,85 @@ import type { Edit } from '../../bugs/edited.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 import { filesOf } from '../../released/files.ts';
 
-const beat = "act.broadcast({ type: 'AppendEntries' });";
-const onTimer = `timeout, act) {\n    ${beat}`;
-const isLeader = "(me) => me.role === 'leader'";
-const [candidate, follower] = ["me.role = 'candidate';", "me.role = 'follower';"];
+// Pieces of our solution of chapter 1.
+const sendHeartbeat = "act.broadcast({ type: 'AppendEntries' });";
+const heartbeatOnTimeout = `timeout, act) {\n    ${sendHeartbeat}`;
+const becomeCandidate = "me.role = 'candidate';";
+const becomeFollower = "me.role = 'follower';";
 
-/** Each of these has full marks without the attacks, although some depart from the lesson. */
-const tolerated: Record<string, Record<string, Edit[]>> = {
+/**
+ * Edits of our solution, by chapter. Each result has full marks without the attacks, although some
+ * depart from the lesson. An edit replaces the first occurrence of a text, for which `$&` stands.
+ */
+const unusualSolutions: Record<string, Record<string, Edit[]>> = {
   '01-roles': {
-    'a leader times out': [["(me) => me.role !== 'leader'", '() => true']],
-    'a candidate has no timer': [['act.restartElectionTimer();', '']],
-    'one rule takes over': [
-      [candidate, `me.role = 'leader'; ${beat} act.restartHeartbeatTimer();`],
+    'a leader starts an election when its timer runs out': [
+      ["(me) => me.role !== 'leader'", '() => true'],
     ],
-    'the lower name leads on': [
-      [follower, "if (me.role === 'leader' && heartbeat.from > me.id) return; $&"],
+    'a candidate does not restart its election timer': [['act.restartElectionTimer();', '']],
+    'start-election also does the work of become-leader': [
+      [becomeCandidate, `me.role = 'leader'; ${sendHeartbeat} act.restartHeartbeatTimer();`],
     ],
+    'of two leaders, the one whose name comes first does not step down': [
+      [becomeFollower, "if (me.role === 'leader' && heartbeat.from > me.id) return; $&"],
+    ],
+    // send-heartbeats fires in any role, but only a leader then restarts the heartbeat timer.
     'a former leader sends one more heartbeat': [
-      [isLeader, '() => true'],
-      [onTimer, "$& if (me.role === 'leader')"],
+      ["(me) => me.role === 'leader'", '() => true'],
+      [heartbeatOnTimeout, "$& if (me.role === 'leader')"],
     ],
   },
   '02-terms': {
-    'terms have gaps': [['+= 1', '+= 2']],
+    'an election raises the term by 2': [['+= 1', '+= 2']],
     'a rejection says success': [['success: false', 'success: true']],
-    'every newer term restarts the timer': [["if (me.role === 'leader') act", 'act']],
-    'another rule starts the term': [
+    "a newer term restarts the election timer of any node, not only a leader's": [
+      ["if (me.role === 'leader') act", 'act'],
+    ],
+    'become-leader raises the term, instead of start-election': [
       ['me.currentTerm += 1;', ''],
       ["me.role = 'leader';", '$& me.currentTerm += 1;'],
     ],
   },
 };
 
-for (const [name, rewrites] of Object.entries(tolerated)) {
+/** The commits of the releases whose files are stored in test/released/. */
+const earlierReleases = ['140f19b3', '6ed37a5d', '41a1adc4', 'f3cd4f9e', '0f9dca37', '5a701095'];
+
+/** Turns each relative import, such as `../../lib/x.ts`, into `raft-notebook/lib/x.ts`. */
+const importFromPackage = (text: string, chapterName: string) =>
+  text.replace(/(?<=from ')\.[^']+/g, (path) =>
+    posix.join('raft-notebook/chapters', chapterName, path),
+  );
+
+for (const [name, solutions] of Object.entries(unusualSolutions)) {
   const chapter = assignmentNamed(name);
 
   test(`an unusual solution of ${name} keeps its full marks, and survives every attack`, async (t) => {
-    for (const [what, edits] of Object.entries(rewrites)) {
+    const seed = 1;
+    for (const [description, edits] of Object.entries(solutions)) {
       const node = await loadExercise(chapter, withEdits(readMergedSolution(chapter), edits));
-      const results = assessNode(chapter, node, 1).unexplained();
-      const statuses = new Set(results.at(-1).attacks.map(({ status }) => status));
-      t.deepEqual([results.every(isPassed), [...statuses]], [true, ['survived']], what);
+
+      const results = assessNode(chapter, node, seed).unexplained();
+
+      const hasFullMarks = results.every(isPassed);
+      const attackStatuses = new Set(results.at(-1).attacks.map(({ status }) => status));
+      t.deepEqual([hasFullMarks, [...attackStatuses]], [true, ['survived']], description);
     }
   });
 
   test(`the solutions of ${name} from earlier releases survive every attack`, async (t) => {
     const file = `solved/chapters/${name}/exercise.ts.gz`;
-    const inPackage = (path: string) => posix.join('raft-notebook/chapters', name, path);
-    for (const release of [
-      '140f19b3',
-      '6ed37a5d',
-      '41a1adc4',
-      'f3cd4f9e',
-      '0f9dca37',
-      '5a701095',
-    ]) {
+    const allSurvived = chapter.attacks.map(() => 'survived');
+    for (const release of earlierReleases) {
       const { pathOf, stored } = filesOf(release);
-      // An exercise that has not changed is stored with the release before.
+      // An exercise that has not changed is stored only with the release before.
       if (!existsSync(pathOf(file))) continue;
-      const text = stored(file).replace(/(?<=from ')\.[^']+/g, inPackage);
-      t.deepEqual(
-        judgeAttacks(chapter, await loadExercise(chapter, text), text).map(({ status }) => status),
-        chapter.attacks.map(() => 'survived'),
-        release,
-      );
+      const text = importFromPackage(stored(file), name);
+      const node = await loadExercise(chapter, text);
+
+      const statuses = judgeAttacks(chapter, node, text).map(({ status }) => status);
+
+      t.deepEqual(statuses, allSurvived, release);
     }
   });
 }

@@ -1,4 +1,6 @@
-// Counts how often one more repair lowers, keeps, or raises the points of an exercise.
+// Counts how often one more repair lowers, keeps, or raises the points of an exercise. A chapter's
+// simulated student (see students/) has one bug for each attack, which is a scripted run that
+// exposes that bug. A repair is the fix of one bug, and has the name of its attack.
 
 import { resolveAssignmentPoints } from '../../../apps/grader/course/points.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
@@ -11,26 +13,37 @@ import { loadExercise } from '../../bugs/edited.ts';
 import { writeExercise } from './student.ts';
 import { studentOf } from './student-of.ts';
 
-/** Tries all subsets of the last `count` repairs of a chapter. The repairs before them are made. */
+/** A subset of the repairs is a bit mask. */
+const hasRepair = (subset: number, index: number) => (subset & (1 << index)) !== 0;
+const withRepair = (subset: number, index: number) => subset | (1 << index);
+
+/**
+ * Grades the exercise with every subset of the chapter's last `count` repairs, and with all earlier
+ * ones. Then it compares each subset with those that have one more repair. Returns the cases in
+ * which the points fall, and the numbers of cases in which they stay and rise.
+ */
 export async function countRepairs(name: string, count = Infinity) {
   const chapter = assignmentNamed(name);
   const student = await studentOf(chapter);
   const repairs = chapter.attacks.map((attack) => attack.name).slice(-count);
-  const pointsOf = quickGrader(chapter);
-  const points = [];
+  const computePoints = createQuickGrader(chapter);
+
+  const pointsBySubset = [];
   for (let subset = 2 ** repairs.length - 1; subset >= 0; subset--) {
-    const lacking = repairs.filter((_, place) => !(subset & (1 << place)));
-    const text = writeExercise(
-      chapter,
-      student((attack) => !lacking.includes(attack)),
-    );
-    points[subset] = pointsOf(await loadExercise(chapter, text));
+    const missingRepairs = repairs.filter((_, index) => !hasRepair(subset, index));
+    const code = student((attack) => !missingRepairs.includes(attack));
+    const node = await loadExercise(chapter, writeExercise(chapter, code));
+    pointsBySubset[subset] = computePoints(node);
   }
-  const changes = points.flatMap((before, subset) =>
-    repairs.flatMap((repair, place) =>
-      subset & (1 << place) ? [] : { repair, subset, before, after: points[subset | (1 << place)] },
-    ),
-  );
+
+  const changes = [];
+  for (const [subset, before] of pointsBySubset.entries()) {
+    for (const [index, repair] of repairs.entries()) {
+      if (hasRepair(subset, index)) continue;
+      changes.push({ repair, subset, before, after: pointsBySubset[withRepair(subset, index)] });
+    }
+  }
+
   return {
     falls: changes.filter(({ before, after }) => after < before),
     stays: changes.filter(({ before, after }) => after === before).length,
@@ -38,21 +51,35 @@ export async function countRepairs(name: string, count = Infinity) {
   };
 }
 
-/** Once `safety` fails, other runs can't change the points. So the runs in which earlier nodes have failed it come first. */
-function quickGrader(chapter) {
+/**
+ * Returns a function that computes a node's points with as few runs as it can. Once a node fails
+ * the test `safety`, other runs can't change its points. So the function first plays the runs in
+ * which earlier nodes have failed that test.
+ */
+function createQuickGrader(chapter) {
+  const seed = 1;
   const manifest = resolveAssignmentPoints([chapter]);
-  let witnesses = [];
+  let revealingPlans = [];
+
+  /** A node fails `safety` if it is unsafe, or if it misses a goal of the chapter's new idea. */
+  const findSafetyFailure = (verdict) =>
+    verdict.unsafe ?? chapter.rubric.idea.map((goal) => verdict.missed.get(goal)).find(Boolean);
+
   return (node) => {
     const attacks = judgeAttacks(chapter, node);
-    const shortcuts = [...witnesses.map((plan) => ({ plans: [plan] })), { stopsAtFailure: true }];
-    for (const options of [...shortcuts, {}]) {
-      const { verdict, unexplained } = assessNode(chapter, node, 1, { ...options, attacks });
-      const hasStopped = options.stopsAtFailure && findWorstFailure(verdict);
-      const failure =
-        verdict.unsafe ?? chapter.rubric.idea.map((goal) => verdict.missed.get(goal)).find(Boolean);
-      if (failure) witnesses = [...new Set([failure.plan, ...witnesses])];
-      if (failure || !(options.plans || hasStopped))
+    // From cheap to expensive: single runs, all runs up to the first failure, and all runs.
+    const singleRuns = revealingPlans.map((plan) => ({ plans: [plan] }));
+    for (const options of [...singleRuns, { stopsAtFailure: true }, {}]) {
+      const { verdict, unexplained } = assessNode(chapter, node, seed, { ...options, attacks });
+
+      const safetyFailure = findSafetyFailure(verdict);
+      if (safetyFailure) revealingPlans = [...new Set([safetyFailure.plan, ...revealingPlans])];
+
+      const hasStoppedEarly = options.stopsAtFailure && findWorstFailure(verdict);
+      const hasPlayedAllRuns = !options.plans && !hasStoppedEarly;
+      if (safetyFailure || hasPlayedAllRuns) {
         return computeScore(assignPoints(manifest, [chapter.name], unexplained())).points;
+      }
     }
   };
 }

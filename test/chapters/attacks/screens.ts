@@ -1,4 +1,5 @@
-// Draws the screen of `watch` for a student who has just made one more repair.
+// Draws the screen of `watch` for a simulated student who is partway through a chapter's attacks.
+// An attack is a scripted run that exposes a mistake in one rule, and a repair fixes that mistake.
 
 import type { WatchAnswer } from '../../../apps/cli/watch/answer.ts';
 import { buildEarlyAnswer } from '../../../apps/cli/watch/exercise.ts';
@@ -12,37 +13,47 @@ import { loadExercise } from '../../bugs/edited.ts';
 import type { Student } from './student.ts';
 import { writeExercise } from './student.ts';
 
-/** With `hasOthersRight`, no bug in another rule can mask the one at hand. */
+/**
+ * Draws the screen of a student who has just repaired the first `repairs` attacks, and loses the
+ * next one. Also returns the `answer` of `watch`, from which the screen is laid out.
+ *
+ * With `hasOthersRight`, all rules but the attacked one are fully repaired, so that no other bug
+ * can mask the one at hand. `hint` is the number of the open hint, or 0 for none.
+ */
 export async function screenAfter(
   chapter: Chapter,
   student: Student,
   repairs: number,
   { hasOthersRight = false, hint = 0 } = {},
 ) {
-  const known = (chapter.attacks ?? [])
-    .filter(
-      ({ rule }, place, all) => place < repairs || (hasOthersRight && rule !== all[repairs]?.rule),
-    )
+  const allAttacks = chapter.attacks ?? [];
+  const attackedRule = allAttacks[repairs]?.rule;
+  const repaired = allAttacks
+    .filter(({ rule }, index) => index < repairs || (hasOthersRight && rule !== attackedRule))
     .map(({ name }) => name);
-  const text = writeExercise(
-    chapter,
-    student((attack) => known.includes(attack)),
-  );
+
+  const code = student((attack) => repaired.includes(attack));
+  const text = writeExercise(chapter, code);
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
   const rules = node?.byRule();
   if (!node || !rules) throw new Error('The exercise has no rules.');
-  // Only the attack on the screen is played. check-attacks.ts tests that the student meets them in order.
-  const outcomes = (chapter.attacks ?? []).map((attack, place): AttackOutcome =>
-    place === repairs
+
+  // Only the attack on the screen is played. check-attacks.ts tests that the student meets the
+  // attacks in order.
+  const outcomes = allAttacks.map((attack, index): AttackOutcome =>
+    index === repairs
       ? playOnToHarm(judgeAttack(chapter, attack, node, rules))
-      : { attack, status: known.includes(attack.name) ? 'survived' : 'lost' },
+      : { attack, status: repaired.includes(attack.name) ? 'survived' : 'lost' },
   );
   const attacks = renderAttacks(chapter, outcomes, node, source);
+
+  // The previous attack was lost until this save, so the screen announces that it is survived.
   const attacksBefore = attacks
     .slice(0, repairs)
     .slice(-1)
     .map((each) => ({ ...each, status: 'lost' as const }));
+
   const answer = buildEarlyAnswer({
     chapter,
     ...source,
@@ -54,6 +65,7 @@ export async function screenAfter(
   return { answer, screen: drawScreen(answer, hint) };
 }
 
+/** Lays out an answer of `watch` as plain text, for a terminal of 80 by 24. */
 export const drawScreen = (answer: WatchAnswer, hint = 0): string =>
   layOutWatchScreen(answer, { hint }, { columns: 80, rows: 24 })
     .lines.map((line) => stripStyles(line).trimEnd())

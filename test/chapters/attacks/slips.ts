@@ -1,17 +1,20 @@
-// Slips of one line in solved exercises. Each loses an attack.
+// The cases of slips-on-screen.long.ts. A slip is one wrong line in an otherwise solved exercise,
+// which then loses an attack (a scripted run that exposes a mistake in one rule). Each exercise is
+// that of the chapter's simulated student (see students/), with some rules rewritten to have helper
+// functions or longer code. So a slip is either in the code here, or in that student's exercise.
 
 import type { Student } from './student.ts';
 
 interface Solution {
-  /** Replaces the code that the chapter's student has for these rules. */
+  /** Replaces the simulated student's code for these rules, with one piece for each todo. */
   readonly code?: ReturnType<Student>;
-  /** Functions of the student's own, which end the file. */
+  /** Functions of the student's own, which are appended to the file. */
   readonly helpers?: string;
-  /** The right text, which the file has once, and the wrong one. */
-  readonly slips: readonly (readonly [string, string])[];
+  /** Each is tried on its own. The right text occurs once in the file. */
+  readonly slips: readonly (readonly [right: string, wrong: string])[];
 }
 
-/** By the number of the chapter. */
+/** Correct solutions and their slips, by the number of the chapter. */
 export const solutions: Readonly<Record<number, Solution>> = {
   3: {
     code: { 'count-vote': ['counts(me, reply)'] },

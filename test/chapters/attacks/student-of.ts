@@ -1,4 +1,4 @@
-// Loads the student who goes through a chapter's attacks.
+// Loads a chapter's simulated student from students/. student.ts explains what that is.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Student } from './student.ts';

@@ -1,4 +1,6 @@
-// Writes the exercise of a student who has made some of a chapter's repairs, and has the obvious code elsewhere.
+// Fills in the todos of an exercise as a simulated student would. The student begins with obvious
+// but wrong code. Each attack (a scripted run that exposes a mistake in one rule) teaches one
+// repair. The students are in students/, one for each chapter.
 
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -9,32 +11,46 @@ import { readPackageFile } from '../../../lib/root.ts';
 /** What replaces a todo, or the whole body of the function that has it. */
 type Code = string | { readonly body: string };
 
-/** By rule, the code for each of its todos, in the order of the file. `knows` is true once that attack has taught its repair. */
+/**
+ * Returns, by rule, the code for each of its todos, in the order of the file. `knows` tells whether
+ * the student has made the repair for an attack, so `student(() => true)` is a correct solution.
+ */
 export type Student = (
   knows: (attack: string) => boolean,
 ) => Readonly<Record<string, readonly Code[]>>;
 
-/** The conjunction of those conditions that are there. */
+/** Joins conditions with `&&`, leaving out those that are false or undefined. */
 export const all = (...conditions: (string | false | undefined)[]): string =>
   conditions.filter(Boolean).join(' && ') || 'true';
 
-/** The exercise with this code. The other rules keep their todos. */
+/** Throws unless `code` has exactly one piece for each todo of the rules that it names. */
+function checkPieceCounts(code: ReturnType<Student>, todos: readonly { rule: string }[]): void {
+  for (const rule of new Set([...todos.map((todo) => todo.rule), ...Object.keys(code)])) {
+    const count = todos.filter((todo) => todo.rule === rule).length;
+    if (count !== code[rule]?.length) {
+      throw new Error(`${rule} has ${count} todos, and code for ${code[rule]?.length ?? 0}`);
+    }
+  }
+}
+
+/** Returns the text of the chapter's exercise with this code. The other rules keep their todos. */
 export function writeExercise(chapter: Chapter, code: ReturnType<Student>): string {
   const exercise = readPackageFile(exerciseFile(chapter));
   const tree = parseSyntaxTree(exercise);
   const todos = listTodoCalls(tree).filter(({ rule }) => rule in code);
-  for (const rule of new Set([...todos.map((todo) => todo.rule), ...Object.keys(code)])) {
-    const count = todos.filter((todo) => todo.rule === rule).length;
-    if (count !== code[rule]?.length)
-      throw new Error(`${rule} has ${count} todos, and code for ${code[rule]?.length ?? 0}`);
-  }
-  return todos.reduceRight((text, { rule, start }, at) => {
-    const written = code[rule]?.[todos.slice(0, at).filter((todo) => todo.rule === rule).length];
-    const around = flattenTree(tree).filter((each) => each.start <= start && start < each.end);
-    const call = around.findLast(({ kind }) => kind === 'CallExpression');
-    const body = around.findLast((each) => childOf(each, 'ParamList'))?.children.at(-1);
-    const [place, instead] =
-      typeof written === 'string' ? [call, written] : [body, `{\n${written?.body}\n}`];
-    return text.slice(0, place?.start) + instead + text.slice(place?.end);
+  checkPieceCounts(code, todos);
+
+  // The last todo is replaced first, so that the offsets of the earlier ones stay valid.
+  return todos.reduceRight((text, { rule, start }, index) => {
+    const indexInRule = todos.slice(0, index).filter((todo) => todo.rule === rule).length;
+    const piece = code[rule]?.[indexInRule];
+
+    const enclosing = flattenTree(tree).filter((each) => each.start <= start && start < each.end);
+    const todoCall = enclosing.findLast(({ kind }) => kind === 'CallExpression');
+    const functionBody = enclosing.findLast((each) => childOf(each, 'ParamList'))?.children.at(-1);
+
+    const replaced = typeof piece === 'string' ? todoCall : functionBody;
+    const replacement = typeof piece === 'string' ? piece : `{\n${piece?.body}\n}`;
+    return text.slice(0, replaced?.start) + replacement + text.slice(replaced?.end);
   }, exercise);
 }

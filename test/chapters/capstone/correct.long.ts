@@ -1,4 +1,5 @@
-// Two correct capstones that once lost points for something that they never do.
+// The capstone is Raft from a blank file, graded in stages (milestones). Two correct capstones that
+// differ from ours must pass all of them: one in Python, and one with an unusual design.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +12,11 @@ import { createEmptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';
 import { designOf } from '../../plain/family/design.ts';
 
-/** It retries after any rejection, and hints on every reply. It was told that it repeats itself forever. */
+/**
+ * The choices of one correct Raft; test/plain/family/design.ts explains each. What matters here is
+ * that its leader retries after any rejection, and that every reply has a hint. The grader must not
+ * take that for a node that repeats itself forever.
+ */
 const retriesBlindly: Design = {
   ...designOf(0),
   noOp: 'applied',
@@ -45,8 +50,8 @@ const retriesBlindly: Design = {
   countsEvents: false,
 };
 
-/** A member of the family as one file. Its types are gone. */
-const fileOf = (design: Design) =>
+/** Bundles the node with this design into one file. That drops its types, hence the banner. */
+const bundleNode = (design: Design) =>
   buildSync({
     stdin: {
       contents: `import { nodeWith } from './node.ts'; export default nodeWith(${inspect(design)});`,
@@ -58,15 +63,19 @@ const fileOf = (design: Design) =>
     write: false,
   }).outputFiles[0].text;
 
-for (const [file, text] of [
-  ['raft.py', readPackageFile('test/cases/capstone/correct.py')],
-  ['raft.ts', fileOf(retriesBlindly)],
-]) {
+const capstones = [
+  { file: 'raft.py', text: readPackageFile('test/cases/capstone/correct.py') },
+  { file: 'raft.ts', text: bundleNode(retriesBlindly) },
+];
+
+for (const { file, text } of capstones) {
   test(`a correct ${file} passes every milestone`, (t) => {
-    const cwd = createEmptyFolder(t);
-    runCliIn(cwd, ['init', '.']);
-    writeFileSync(join(cwd, 'capstone', file), text);
-    const { status, stdout, stderr } = runCliIn(cwd, ['grade', 'capstone', '--seed', '1']);
+    const project = createEmptyFolder(t);
+    runCliIn(project, ['init', '.']);
+    writeFileSync(join(project, 'capstone', file), text);
+
+    const { status, stdout, stderr } = runCliIn(project, ['grade', 'capstone', '--seed', '1']);
+
     t.equal(status, 0, stderr || undefined);
     t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
     t.end();

@@ -1,4 +1,7 @@
-// Each milestone asks for its own part of Figure 2, and for no later one.
+// The capstone is Raft from a blank file, graded in five stages (milestones). Each must ask for its
+// own part of the paper's Figure 2, and for no later one. "figure-2" is the assignment that grades
+// all of it at once. A rubric lists what an assignment checks, and a plan is the script and the
+// seed of one of its runs.
 
 import test from 'tape';
 import { grade } from '../../../apps/api/grade.ts';
@@ -15,76 +18,103 @@ import { isPassed } from '../../../lib/grader/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts';
 
-for (const [place, { title }] of milestones.entries()) {
+for (const [index, { title }] of milestones.entries()) {
   test(`a node that is written up to "${title}" passes exactly the milestones up to there`, (t) => {
-    const node = loaded(nodeAfter(place + 1));
-    const results = milestones.map((each) => buildTestResults(each, computeVerdict(each, node, 1)));
-    const expected = milestones.map((_, other) => other <= place);
-    t.deepEqual(
-      results.map((those) => those.every(isPassed)),
-      expected,
+    const node = loaded(nodeAfter(index + 1));
+    const seed = 1;
+
+    const resultsByMilestone = milestones.map((milestone) =>
+      buildTestResults(milestone, computeVerdict(milestone, node, seed)),
     );
-    t.deepEqual(
-      milestones.map((each) => isReached(each, results.flat())),
-      expected,
-    );
+
+    const expected = milestones.map((_, other) => other <= index);
+    const passed = resultsByMilestone.map((results) => results.every(isPassed));
+    const reached = milestones.map((milestone) => isReached(milestone, resultsByMilestone.flat()));
+    t.deepEqual(passed, expected, 'it passes all tests of these milestones');
+    t.deepEqual(reached, expected, 'it passes the safety test of these milestones');
     t.end();
   });
 }
 
-test('a node that forgets a timer ends above one that corrupts its log on disk', (t) => {
-  const harmless = grade(loaded(forgettingTimer(nodeAfter(5))), 'capstone');
-  const unsafe = grade(loaded(corruptingDisk(nodeAfter(5))), 'capstone');
-  const failedIn = ({ tests }) => tests.filter((each) => !isPassed(each)).map(({ id }) => id);
-  t.equal(failedIn(harmless)[0], 'capstone-elect/paper');
-  t.deepEqual(failedIn(unsafe), ['capstone-restart/paper', 'capstone-restart/safety']);
+const listFailedTests = ({ tests }) => tests.filter((each) => !isPassed(each)).map(({ id }) => id);
+
+test('a harmless bug in the first milestone costs fewer points than an unsafe one in the last', (t) => {
+  const completeNode = nodeAfter(milestones.length);
+
+  const harmless = grade(loaded(forgettingTimer(completeNode)), 'capstone');
+  const unsafe = grade(loaded(corruptingDisk(completeNode)), 'capstone');
+
+  t.equal(listFailedTests(harmless)[0], 'capstone-elect/paper');
+  t.deepEqual(listFailedTests(unsafe), ['capstone-restart/paper', 'capstone-restart/safety']);
   t.ok(harmless.points > unsafe.points, `${harmless.points} and ${unsafe.points}`);
   t.end();
 });
 
-test('the last milestone is figure-2, and no other asks for more', (t) => {
-  const { rubric } = withFeatures([]);
-  t.deepEqual(milestones.at(-1)?.rubric, rubric);
-  for (const milestone of milestones) {
-    const { goals, checks } = milestone.rubric;
-    t.ok(goals.every((goal) => rubric.goals.includes(goal)));
-    t.ok(checks.every((check) => rubric.checks.includes(check)));
-    for (const [type, fields] of Object.entries(milestone.rubric.messages)) {
-      t.ok(fields.every((field) => rubric.messages[type]?.includes(field)));
+/** The assignment figure-2, which is Raft without any further features. */
+const wholeFigure = withFeatures([]);
+
+test('the last milestone has the rubric of figure-2', (t) => {
+  t.deepEqual(milestones.at(-1)?.rubric, wholeFigure.rubric);
+  t.end();
+});
+
+test('no milestone asks for a goal, a check, or a field of a message that figure-2 does not', (t) => {
+  const allowed = wholeFigure.rubric;
+  for (const { name, rubric } of milestones) {
+    const hasAllowedGoals = rubric.goals.every((goal) => allowed.goals.includes(goal));
+    const hasAllowedChecks = rubric.checks.every((check) => allowed.checks.includes(check));
+    t.ok(hasAllowedGoals, `the goals of ${name}`);
+    t.ok(hasAllowedChecks, `the checks of ${name}`);
+
+    for (const [type, fields] of Object.entries(rubric.messages)) {
+      const hasAllowedFields = fields.every((field) => allowed.messages[type]?.includes(field));
+      t.ok(hasAllowedFields, `the fields of ${type} in ${name}`);
     }
+  }
+  t.end();
+});
+
+test('each milestone can be looked up as an assignment by its name', (t) => {
+  for (const milestone of milestones) {
     t.equal(assignmentNamed(milestone.name), milestone);
   }
   t.end();
 });
 
+/** Plays a plan with a correct node, and returns all that was done to the cluster. */
+const playForActs = (plan, rubric) =>
+  playPlan(plan, figure2, rubric, { checks: [], maxThrows: 1 }).acts;
+
+/**
+ * Whether one of the plans of figure-2 leads to the same run as this plan of a milestone. Abilities
+ * are what a script may ask of the nodes, such as to restart.
+ */
+function isRunOfWholeFigure(plan, rubric, wholePlans) {
+  const { abilities: _, ...otherFields } = plan;
+  const similarPlans = wholePlans.filter((other) =>
+    Object.entries(otherFields).every(([name, value]) => Reflect.get(other, name) === value),
+  );
+
+  const hasSamePlan = similarPlans.some(({ abilities = wholeFigure.rubric.abilities }) =>
+    sameContent(abilities, rubric.abilities),
+  );
+  if (hasSamePlan) return true;
+
+  // figure-2 leaves out a plan if the other abilities should make no difference to it. Check that.
+  const acts = playForActs(plan, rubric);
+  return similarPlans.some((other) => sameContent(playForActs(other, wholeFigure.rubric), acts));
+}
+
 test('every run of a milestone is a run of figure-2', (t) => {
-  const whole = withFeatures([]);
-  const plans = planRuns(whole, 7);
-  const watching = { checks: [], maxThrows: 1 };
+  const gradingSeed = 7;
+  const wholePlans = planRuns(wholeFigure, gradingSeed);
+
   for (const milestone of milestones) {
-    const { rubric } = milestone;
-    const lacking = planRuns(milestone, 7).filter((plan) => {
-      const { abilities: _, ...rest } = plan;
-      const alike = plans.filter((other) =>
-        Object.entries(rest).every(([name, value]) => Reflect.get(other, name) === value),
-      );
-      if (
-        alike.some(({ abilities = whole.rubric.abilities }) =>
-          sameContent(abilities, rubric.abilities),
-        )
-      )
-        return false;
-      // It was left out because the other abilities should make no difference to it.
-      const { acts } = playPlan(plan, figure2, rubric, watching);
-      return !alike.some((other) =>
-        sameContent(playPlan(other, figure2, whole.rubric, watching).acts, acts),
-      );
-    });
-    t.deepEqual(
-      lacking.map(({ script, seed }) => `${script.name} ${seed}`),
-      [],
-      milestone.name,
-    );
+    const missingRuns = planRuns(milestone, gradingSeed)
+      .filter((plan) => !isRunOfWholeFigure(plan, milestone.rubric, wholePlans))
+      .map(({ script, seed }) => `${script.name} ${seed}`);
+
+    t.deepEqual(missingRuns, [], milestone.name);
   }
   t.end();
 });

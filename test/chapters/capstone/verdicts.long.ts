@@ -1,4 +1,6 @@
-// The verdict on a capstone speaks of the student's code: its lines, its fields, and the ideas of its milestone.
+// The capstone is Raft from a blank file, graded in stages (milestones). The verdict, which is the
+// grader's explanation of the worst failure, must speak of the student's own lines and fields, and
+// of no idea that comes later. Most tests put a bug into a correct capstone in Python.
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
@@ -14,39 +16,58 @@ import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 
 const skip = spawnSync('python3', ['--version']).status !== 0;
-const python = 'test/cases/capstone/correct.py';
-const correct = readPackageFile(python);
-const lineOf = (part: string) => 1 + correct.split('\n').findIndex((line) => line.includes(part));
+const correctFile = 'test/cases/capstone/correct.py';
+const correctLines = readPackageFile(correctFile).split('\n');
 
-/** The main failure of correct.py after some replacements. */
-async function failureOf(chapter: string, ...edits: Edit[]) {
-  const submitted = pythonWith(python, edits);
-  const { results } = await judgeJob({ kind: 'runs', chapter, seed: 1, submitted });
+/** The number of the first line of correct.py that has this text. */
+const lineOf = (text: string) => 1 + correctLines.findIndex((line) => line.includes(text));
+
+/**
+ * Grades correct.py against a milestone, after edits that each replace a text, for which `$&`
+ * stands. Returns the fields of the main failure, together with all results and all of their notes.
+ */
+async function gradeWithEdits(milestone: string, ...edits: Edit[]) {
+  const submitted = pythonWith(correctFile, edits);
+  const { results } = await judgeJob({ kind: 'runs', chapter: milestone, seed: 1, submitted });
+  const mainFailure = results.find(({ isMain }) => isMain) ?? results[0];
   const notes = results.flatMap((each) => each.notes ?? []).join('\n');
-  return { ...(results.find(({ isMain }) => isMain) ?? results[0]), notes, results };
+  return { ...mainFailure, notes, results };
 }
 
-test('a write after its reply is the cause, and no value is called wrong', { skip }, async (t) => {
-  const { finding, verdict, details } = await failureOf(
-    'capstone-restart',
-    ['        for offset, entry in', '        self._late = None\n$&'],
-    ['self.save_log_from(index)', 'self._late = index'],
-    ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
-  );
-  t.equal(finding?.rule, 'append-entries');
-  t.match(
-    verdict,
-    /changes its log.*to disk only after sending.*sends AppendEntriesReply.* to .\.$/,
-  );
-  t.match(
-    details,
-    /\n▶ .* sends +AppendEntriesReply.* writes +log/s,
-    'the effects are told in order',
-  );
-});
+/** Removes the indented or marked rows that list a run's steps, and leaves the grader's prose. */
+const withoutSteps = (details: string) => details.replace(/^[▶ ] .*/gm, '');
+
+test(
+  'a follower that replies before it writes its log is told of that order',
+  { skip },
+  async (t) => {
+    // on_append_entries saves new entries at once. These edits put that off until after the reply.
+    const { finding, verdict, details } = await gradeWithEdits(
+      'capstone-restart',
+      ['        for offset, entry in', '        self._late = None\n$&'],
+      ['self.save_log_from(index)', 'self._late = index'],
+      ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
+    );
+
+    t.equal(finding?.rule, 'append-entries');
+    // "B changes its log, and writes that change to disk only after sending a message, but B sends
+    // AppendEntriesReply (…) to A." The verdict ends there, and calls no value wrong.
+    t.match(
+      verdict,
+      /changes its log.*to disk only after sending.*sends AppendEntriesReply.* to .\.$/,
+    );
+    // The step "▶ 5  B  gets    AppendEntries" has its reply above "writes  log cut after 0, …".
+    t.match(
+      details,
+      /\n▶ .* sends +AppendEntriesReply.* writes +log/s,
+      'the effects are told in order',
+    );
+  },
+);
 
 test('a candidate that writes only its term is told about its vote', { skip }, async (t) => {
-  const { finding, verdict, notes } = await failureOf(
+  // The edits move the candidate's write up, to before it votes for itself.
+  const { finding, verdict, notes } = await gradeWithEdits(
     'capstone-restart',
     ['self.currentTerm += 1\n', '$&        self.save_term_and_vote()\n'],
     [
@@ -54,111 +75,169 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
       'self.reset_timer("election")\n        last',
     ],
   );
+
   t.equal(finding?.rule, 'start-election');
+  // "In step 1, A sets votedFor to A, and that change does not reach its disk."
   t.match(verdict, /sets votedFor to ., and that change does not reach its disk/);
   t.notOk(notes.includes(termIsWrittenFirst.name), notes);
 });
 
-test('a departure that costs nothing beside a missed goal says why', { skip }, async (t) => {
-  const { notes, results } = await failureOf(
-    'capstone-repair',
-    [
-      'msg["from"]\n        self.reset_timer("election")\n        if prev',
-      'msg["from"]\n        if prev',
-    ],
-    ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
-  );
-  t.match(notes, /you don't lose points a second time.*\n.*"A node follows the leader"/);
-  const noted = results.filter((each) => /The node breaks/.test(each.notes?.join() ?? ''));
-  t.deepEqual(
-    noted.map(({ status }) => status),
-    ['failed'],
-    'under the goal, not under a pass',
-  );
-});
+test(
+  'a bug that fails two tests costs points in one, with a note that says so',
+  { skip },
+  async (t) => {
+    // A follower resets its timer at any AppendEntries from its leader. After these edits, it does
+    // so only if it accepts the request. That departs from the paper, and also misses a goal.
+    const { notes, results } = await gradeWithEdits(
+      'capstone-repair',
+      [
+        'msg["from"]\n        self.reset_timer("election")\n        if prev',
+        'msg["from"]\n        if prev',
+      ],
+      ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
+    );
+
+    // … so you don't lose points a second time in the test "Otherwise keeps to the paper".
+    // A healthy leader can be deposed for no reason. The node breaks "A node follows the leader" …
+    t.match(notes, /you don't lose points a second time.*\n.*"A node follows the leader"/);
+
+    const resultsWithNote = results.filter((each) =>
+      /The node breaks/.test(each.notes?.join() ?? ''),
+    );
+    const statuses = resultsWithNote.map(({ status }) => status);
+    t.deepEqual(statuses, ['failed'], 'the note is under the failed test, not under a passed one');
+  },
+);
 
 test('a follower that restarts its timer at every newer term gets a note', { skip }, async (t) => {
-  const { notes } = await failureOf('capstone-replicate', [
+  // In step_down, this moves the reset of the election timer out of `if self.role == "leader"`.
+  const unindentNextLine: Edit = [
     'self.stop_timer("heartbeat")\n    ',
     'self.stop_timer("heartbeat")\n',
-  ]);
+  ];
+
+  const { notes } = await gradeWithEdits('capstone-replicate', unindentNextLine);
+
   t.match(notes, /does not reset its election timer, even if it adopts the candidate's term/);
 });
 
-test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {
-  const { finding, verdict, details } = await failureOf(
-    'capstone-replicate',
-    [
-      '(self.term_at(self.last_index()), self.last_index())',
-      '(self.last_index(), self.term_at(self.last_index()))',
-    ],
-    ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
-  );
-  t.equal(finding?.rule, 'grant-vote');
-  t.match(details, /▶ +\d/);
-  t.doesNotMatch(verdict + details.replace(/^[▶ ] .*/gm, ''), /disk/);
-});
-
 test(
-  'a wrong reply is shown with the values that decide, and no field of ours',
+  "a verdict ignores the node's writes to disk if its milestone needs none",
   { skip },
   async (t) => {
-    const { verdict, details } = await failureOf('capstone-repair', [
-      ' or self.term_at(prev) != msg["prevLogTerm"]',
-      '',
-    ]);
+    // The voter compares logs by index first, instead of by term. It also saves its vote, which
+    // only the last milestone asks for.
+    const { finding, verdict, details } = await gradeWithEdits(
+      'capstone-replicate',
+      [
+        '(self.term_at(self.last_index()), self.last_index())',
+        '(self.last_index(), self.term_at(self.last_index()))',
+      ],
+      ['(msg["lastLogTerm"], msg["lastLogIndex"])', '(msg["lastLogIndex"], msg["lastLogTerm"])'],
+    );
+
+    t.equal(finding?.rule, 'grant-vote');
+    // "▶ 13  B  gets    RequestVote from A"
+    t.match(details, /▶ +\d/, 'a step is marked as the cause');
+    t.doesNotMatch(verdict + withoutSteps(details), /disk/);
+  },
+);
+
+test(
+  'a wrong reply is explained with the values that decide, and no field of ours',
+  { skip },
+  async (t) => {
+    const dropTermCheck: Edit = [' or self.term_at(prev) != msg["prevLogTerm"]', ''];
+
+    const { verdict, details } = await gradeWithEdits('capstone-repair', dropTermCheck);
+
+    // "the request from B has prevLogIndex 1, prevLogTerm 2, and 1 entry, but A accepts the
+    // request, although its log has an entry of term 1 at index 1."
     t.match(
       verdict,
       /prevLogTerm \d+.*accepts the request, although its log has an entry of term \d+/,
     );
-    // The told steps have the node's own fields, whatever they are called.
-    const ours = verdict + details.replace(/^[▶ ] .*/gm, '');
-    t.doesNotMatch(ours, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
+    // Our nodes have these fields, but correct.py does not. A "…" would stand for omitted values.
+    // The steps are exempt, because they show the node's own fields, whatever those are called.
+    const prose = verdict + withoutSteps(details);
+    t.doesNotMatch(prose, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
   },
 );
 
-test('an exception in Python has its line, and that of the call', { skip }, async (t) => {
-  const guard = 'prev > self.last_index() or ';
-  const { file, line, details } = await failureOf('capstone-replicate', [guard, '']);
-  t.deepEqual([file, line], ['raft.py', lineOf('return self.log[index - 1]')]);
-  t.ok(details.includes(`raft.py:${line}, called from line ${lineOf(guard)}.`), details);
-});
+test(
+  'an exception in Python is reported with its line, and that of the call',
+  { skip },
+  async (t) => {
+    // Without this guard, on_append_entries makes term_at read beyond the end of the log.
+    const guard = 'prev > self.last_index() or ';
 
-test('a program that crashes when it starts has its line, too', { skip }, async (t) => {
-  const { file, line } = await failureOf('capstone-elect', ['saved or {}', 'unknown']);
+    const { file, line, details } = await gradeWithEdits('capstone-replicate', [guard, '']);
+
+    t.deepEqual([file, line], ['raft.py', lineOf('return self.log[index - 1]')]);
+    t.ok(details.includes(`raft.py:${line}, called from line ${lineOf(guard)}.`), details);
+  },
+);
+
+test('an exception in `init` is reported with its line, too', { skip }, async (t) => {
+  const useUndefinedName: Edit = ['saved or {}', 'unknown'];
+
+  const { file, line } = await gradeWithEdits('capstone-elect', useUndefinedName);
+
   t.deepEqual([file, line], ['raft.py', lineOf('saved or {}')]);
 });
 
 test('a program that prints is told to use standard error', { skip }, async (t) => {
-  const wins = 'self.role = "leader"\n';
-  const { verdict } = await failureOf('capstone-elect', [wins, `${wins}        print("won")\n`]);
+  const becomeLeader = 'self.role = "leader"\n';
+  const addPrint: Edit = [becomeLeader, `${becomeLeader}        print("won")\n`];
+
+  const { verdict } = await gradeWithEdits('capstone-elect', addPrint);
+
+  // "print debug output to standard error; expected one line, but the program printed 2: won"
   t.match(verdict, /print debug output to standard error.*: won$/);
 });
 
-test('the rules that a verdict quotes have only the ideas of Figure 2', (t) => {
-  const wordsOf = (rules) => JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
-  const ofChapters = wordsOf(chapters.map(({ node }) => node.rules));
-  for (const idea of [/pre-/i, /contact/i, /no-op/i, /round/i, /thesis/i, /chapter/i]) {
-    t.match(ofChapters, idea);
-    t.doesNotMatch(wordsOf(Object.values(plainRules)), idea);
+/** The texts of these rules that a verdict may quote, as one string. */
+const quotableTextOf = (rules) => JSON.stringify(rules, ['name', 'paper', 'says', 'conditions']);
+
+test('the rules that a verdict on a capstone quotes mention nothing beyond Figure 2', (t) => {
+  const chapterText = quotableTextOf(chapters.map(({ node }) => node.rules));
+  const capstoneText = quotableTextOf(Object.values(plainRules));
+  // Pre-votes, contact with a quorum, no-ops, rounds for reads, and references to other texts.
+  const laterWords = [/pre-/i, /contact/i, /no-op/i, /round/i, /thesis/i, /chapter/i];
+
+  for (const word of laterWords) {
+    t.match(chapterText, word, "the chapters' rules use this word, so it is worth looking for");
+    t.doesNotMatch(capstoneText, word);
   }
   t.end();
 });
 
-test('a verdict offers only runs without features that come later', (t) => {
-  const features = ['note-contact', 'start-pre-vote', 'note-round'];
-  const rulesOf = (node) => features.filter((rule) => node.rules.some(({ name }) => name === rule));
+/** One rule for each feature beyond Figure 2: CheckQuorum, PreVote, and reads without the log. */
+const featureRules = ['note-contact', 'start-pre-vote', 'note-round'];
+
+const featuresIn = (rules) =>
+  featureRules.filter((featureRule) => rules.some(({ name }) => name === featureRule));
+
+/** The rules of the chapter with which this harm run was recorded. */
+function readRulesOfHarmRun(runName: string) {
+  const [header] = readPackageFile(`traces/harm/${runName}.trace.jsonl`).split('\n');
+  const chapterName = JSON.parse(header).chapter;
+  return chapters.find(({ name }) => name === chapterName).node.rules;
+}
+
+// A harm run is a recorded run that shows what can go wrong if a node violates a check.
+test('a verdict offers no harm run with a feature that its assignment does not have', (t) => {
   for (const assignment of [...milestones, ...chapters]) {
-    const known = rulesOf({ rules: assignment.quotedRules ?? assignment.node.rules });
-    const offered = assignment.rubric.checks.filter((check) => hasHarmRun(assignment, check));
-    const tooEarly = offered
-      .map(({ property }) => harmRunNameOf(property))
-      .filter((run) => {
-        const [header] = readPackageFile(`traces/harm/${run}.trace.jsonl`).split('\n');
-        const { node } = chapters.find(({ name }) => name === JSON.parse(header).chapter);
-        return rulesOf(node).some((rule) => !known.includes(rule));
-      });
-    t.deepEqual(tooEarly, [], assignment.name);
+    const knownFeatures = featuresIn(assignment.quotedRules ?? assignment.node.rules);
+
+    const offeredRuns = assignment.rubric.checks
+      .filter((check) => hasHarmRun(assignment, check))
+      .map(({ property }) => harmRunNameOf(property));
+
+    const tooAdvanced = offeredRuns.filter((runName) =>
+      featuresIn(readRulesOfHarmRun(runName)).some((feature) => !knownFeatures.includes(feature)),
+    );
+    t.deepEqual(tooAdvanced, [], assignment.name);
   }
   t.end();
 });

@@ -1,9 +1,12 @@
-// The obvious rules of chapter 1, and the repair that each attack teaches.
+// A simulated student of chapter 1: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 
 const broadcast = "act.broadcast({ type: 'AppendEntries' })";
 
+/** Joins statements, leaving out those that are false. */
 const lines = (...statements: (string | false)[]) => statements.filter(Boolean).join(';\n    ');
 
 export const student: Student = (knows) => ({

@@ -1,16 +1,19 @@
-// The obvious rules of chapter 3, and the repair that each attack teaches.
+// A simulated student of chapter 3: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
-function majority(knows: (attack: string) => boolean): string {
+/** The votes that a candidate needs. One bug leaves out the node itself, and one caps them at 3. */
+function writeMajority(knows: (attack: string) => boolean): string {
   const formula = knows('a cluster that splits in half')
     ? 'Math.floor((me.peers.length + 1) / 2) + 1'
     : 'Math.floor(me.peers.length / 2) + 1';
   return knows('a cluster of seven') ? formula : `Math.min(${formula}, 3)`;
 }
 
-/** Each of these is right for four nodes. */
+/** Formulas for a majority that give 3 for four nodes, which is right, but not 4 for seven. */
 export const wrongForSeven = {
   tooSmall: ['me.peers.length > 2 ? 3 : 2', '3', 'Math.min(me.peers.length, 3)'],
   tooLarge: [
@@ -21,7 +24,7 @@ export const wrongForSeven = {
 };
 
 export const student: Student = (knows) => ({
-  'become-leader': [majority(knows)],
+  'become-leader': [writeMajority(knows)],
   'adopt-newer-term': [knows('an election that nobody wins') ? 'me.votedFor = null' : ''],
   'grant-vote': [
     all(knows('two candidates in one term') && 'me.votedFor === null'),

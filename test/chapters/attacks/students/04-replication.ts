@@ -1,4 +1,6 @@
-// The obvious rules of chapter 4, and the repair that each attack teaches.
+// A simulated student of chapter 4: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
@@ -7,10 +9,11 @@ export const student: Student = (knows) => {
   const committed = knows('a leaderCommit beyond the end of the log')
     ? 'Math.min(append.leaderCommit, lastIndexOf(append))'
     : 'append.leaderCommit';
-  const own = knows('a follower that falls behind') ? 'me.log.lastIndex' : '';
+  const ownCopy = knows('a follower that falls behind') ? 'me.log.lastIndex' : '';
   const isLongEnough = all(
     knows('a candidate that has missed a write') && 'candidate.lastLogIndex >= log.lastIndex',
   );
+
   return {
     'check-consistency': [
       knows("an old leader's entry just before the new ones")
@@ -35,7 +38,7 @@ export const student: Student = (knows) => {
     ],
     'advance-commit-index': [
       `if (me.role !== 'leader') return 0;
-      const stored = [...Object.values(me.matchIndex), ${own}];
+      const stored = [...Object.values(me.matchIndex), ${ownCopy}];
       return stored.sort((a, b) => b - a)[majority(me) - 1] ?? 0`,
     ],
     'learn-commit-index': [`${committed} > me.commitIndex`, `me.commitIndex = ${committed}`],

@@ -1,4 +1,6 @@
-// The obvious rules of chapter 7, and the repair that each attack teaches.
+// A simulated student of chapter 7: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';

@@ -1,4 +1,7 @@
-// The obvious rules of chapter 8, and the repair that each attack teaches.
+// A simulated student of chapter 8: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
+// A `body` replaces the whole function that has the todo.
 
 import type { Student } from '../student.ts';
 
@@ -10,7 +13,7 @@ export const student: Student = (knows) => ({
       ? 'act.persist({ currentTerm: me.currentTerm, votedFor: me.votedFor })'
       : '',
   ],
-  // At first, the write takes the place of the todo, which comes after the reply.
+  // The todo comes after the reply, so a write in its place is too late. The repair moves it up.
   'grant-vote': [
     knows('a crash right after a vote')
       ? {

@@ -1,10 +1,14 @@
-// The obvious rules of chapter 9, and the repair that each attack teaches.
+// A simulated student of chapter 9: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
+/** A leader knows all that is committed only once it has committed an entry of its own term. */
 const knowsCommitted = 'me.log.termAt(me.commitIndex) === me.currentTerm';
 
+/** Joins lines of code, leaving out those that are false. */
 const lines = (...code: (string | false)[]) => code.filter(Boolean).join('\n  ');
 
 export const student: Student = (knows) => ({

@@ -1,22 +1,31 @@
-// The obvious rules of chapter 10, and the repair that each attack teaches.
+// A simulated student of chapter 10: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
 
 export const student: Student = (knows) => {
-  const end = knows('an entry that is not applied yet') ? 'me.lastApplied' : 'me.log.lastIndex';
-  const roughly = knows('a log that conflicts with the snapshot')
+  const snapshotEnd = knows('an entry that is not applied yet')
+    ? 'me.lastApplied'
+    : 'me.log.lastIndex';
+
+  // discard-log takes two repairs: first it discards too rarely, and then always.
+  const roughConflict = knows('a log that conflicts with the snapshot')
     ? 'true'
     : 'me.log.lastIndex < install.lastIncludedIndex';
-  const exactly = 'me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm';
-  const stored = knows('a long log of the wrong entries')
+  const exactConflict = 'me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm';
+
+  // skip-old-snapshot takes two repairs to find the index up to which it needs no snapshot.
+  const storedUpTo = knows('a long log of the wrong entries')
     ? 'me.log.lastIncludedIndex'
     : 'me.log.lastIndex';
-  const has = knows('a snapshot that arrives late') ? 'me.lastApplied' : stored;
+  const coveredUpTo = knows('a snapshot that arrives late') ? 'me.lastApplied' : storedUpTo;
+
   return {
     'compact-log': [
-      `${end} - me.log.lastIncludedIndex >= compactAfter`,
-      `const log = { lastIncludedIndex: ${end}, lastIncludedTerm: me.log.termAt(${end}) ?? 0 };
+      `${snapshotEnd} - me.log.lastIncludedIndex >= compactAfter`,
+      `const log = { lastIncludedIndex: ${snapshotEnd}, lastIncludedTerm: me.log.termAt(${snapshotEnd}) ?? 0 };
     me.snapshot = { ...log, machine: me.machine, sessions: me.sessions };
     me.log = me.log.compactedTo(log.lastIncludedIndex, log.lastIncludedTerm);
     act.persist({ snapshot: me.snapshot, log })`,
@@ -29,12 +38,17 @@ export const student: Student = (knows) => {
           'install.lastIncludedIndex === me.receiving?.lastIncludedIndex',
       ),
     ],
-    'discard-log': [knows('a snapshot that ends before the log does') ? exactly : roughly],
-    'skip-old-snapshot': [`install.lastIncludedIndex <= ${has}`],
+    'discard-log': [
+      knows('a snapshot that ends before the log does') ? exactConflict : roughConflict,
+    ],
+    'skip-old-snapshot': [`install.lastIncludedIndex <= ${coveredUpTo}`],
   };
 };
 
-/** Other conditions for compact-log. */
+/**
+ * Other conditions for compact-log. Those in `ignored` don't keep to the threshold `compactAfter`,
+ * and must lose an attack. Those in `kept` measure differently or wait longer, and must survive.
+ */
 export const thresholds = {
   ignored: [
     'true',

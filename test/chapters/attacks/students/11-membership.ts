@@ -1,4 +1,6 @@
-// The obvious rules of chapter 11, and the repair that each attack teaches.
+// A simulated student of chapter 11: for each rule, the code that replaces its todos, in order.
+// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
+// the mistake. With every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';
@@ -32,14 +34,14 @@ export const student: Student = (knows) => ({
   ],
 });
 
-/** Conditions that a leader never meets while clients keep writing. */
+/** Extra conditions that a leader never meets while clients keep writing. Each must lose. */
 export const idleness = [
   'me.commitIndex === me.log.lastIndex',
   'me.lastApplied === me.log.lastIndex',
   'me.peers.some((peer) => me.matchIndex[peer] === me.log.lastIndex) || me.peers.length === 0',
 ];
 
-/** Conditions that delay a change, but don't starve it. */
+/** Pairs of a rule and an extra condition that only delays a change. Each must survive. */
 export const hesitations = [
   ['begin-change', 'me.log.lastIndex < 6 || me.log.entryAt(me.commitIndex) !== undefined'],
   ['leave-joint', "event.type === 'HeartbeatTimeout'"],
