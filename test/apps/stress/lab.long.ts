@@ -1,4 +1,6 @@
-// A lab of any recent year becomes a node that serves clients, and its folder stays as it was.
+// A lab is a student's Raft in Go for MIT 6.5840. `stress` builds it with our adapter into a node:
+// a program that serves a key-value store through JSON lines, as in Maelstrom. These tests build
+// variants of our own lab (lab/), and either talk to the node or check why the build is refused.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,6 +22,10 @@ import { buildFolder, testLabFolder, writeFilesInto } from './command.ts';
 type Files = Record<string, string>;
 type Body = Record<string, unknown>;
 
+/** Maelstrom's error codes. */
+const errorCodes = { unavailable: 11, malformed: 12, keyDoesNotExist: 20, preconditionFailed: 22 };
+
+/** The minor version, such as '22' for go1.22.5. */
 const goVersion = /go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1];
 const withGo = { skip: goVersion === undefined, timeout: 120_000 };
 
@@ -31,13 +37,14 @@ const filesIn = (folder: string): Files =>
       .map((path) => [path, fs.readFileSync(join(folder, path), 'utf8')]),
   );
 
+/** Writes the files to a temporary folder. Its name has a space, as a student's path may. */
 function folderWith(t: Test, files: Files = {}): string {
   const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'a lab-')));
   t.teardown(() => fs.rmSync(folder, { recursive: true, force: true }));
   return writeFilesInto(folder, files);
 }
 
-/** Replaces text in all paths and files. */
+/** Replaces text in all paths and files. In a replacement, `$&` stands for the old text. */
 const edited = (files: Files, ...changes: [string | RegExp, string][]): Files => {
   const edit = (text: string) =>
     changes.reduce((now, [from, to]) => now.replaceAll(from, to), text);
@@ -48,20 +55,28 @@ const without = (files: Files, paths: RegExp): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !paths.test(path)));
 
 const lab = filesIn(testLabFolder);
-const harness = (code: string) => `package raft\nimport "6.5840/missing"\n${code}\n`;
 
+/** A file of the course's tester. Its import doesn't exist, so a build must leave the file out. */
+const testerFile = (code: string) => `package raft\nimport "6.5840/missing"\n${code}\n`;
+
+/** In 2020, there was no go.mod, imports were relative, and the names for snapshots differed. */
 const lab2020 = edited(
-  { ...without(lab, /go\.mod/), 'src/raft/config.go': harness('func make_config() {}') },
+  { ...without(lab, /go\.mod/), 'src/raft/config.go': testerFile('func make_config() {}') },
   ['"6.5840/', '"../'],
   ['Save(state.Bytes(), rf.snapshot)', 'SaveRaftState(state.Bytes())'],
   ['Save(state, snapshot []byte) {', 'SaveRaftState(state []byte) {\nsnapshot := p.snapshot'],
   ['SnapshotValid', 'IsSnapshot'],
 );
 
+/**
+ * In 2022, the tester called CondInstallSnapshot, and rejected an index that was applied again
+ * ("expected index"). This student has also renamed the module, has broken files that Raft doesn't
+ * need, and imports a package that prints "hello" to standard output.
+ */
 const lab2022 = edited(
   {
     ...lab,
-    'src/raft/config.go': harness(
+    'src/raft/config.go': testerFile(
       'func make_config() { rf.CondInstallSnapshot("expected index") }',
     ),
     'src/raft/raft_test.go': 'package raft\nnot Go',
@@ -75,6 +90,10 @@ const lab2022 = edited(
   ['Save(', 'SaveStateAndSnapshot('],
 );
 
+/**
+ * In 2025, Raft is in raft1, ApplyMsg in raftapi, and the Persister in tester1. The tester also
+ * needs a module that doesn't exist here, so a build must do without it.
+ */
 const lab2025 = edited(
   {
     ...without(lab, /applymsg|persister/),
@@ -90,9 +109,9 @@ const lab2025 = edited(
     'src/raft/crashes.go': lab['src/raft/crashes.go']
       .replace('"fmt"', '$&\n"6.5840/raftapi"')
       .replaceAll('ApplyMsg', 'raftapi.ApplyMsg'),
-    'src/raft/server.go': harness('type rfsrv struct{}'),
-    'src/raft/proxy.go': harness('type Rfproxy struct{}'),
-    'src/raft/test.go': harness('func makeTest() {}'),
+    'src/raft/server.go': testerFile('type rfsrv struct{}'),
+    'src/raft/proxy.go': testerFile('type Rfproxy struct{}'),
+    'src/raft/test.go': testerFile('func makeTest() {}'),
     'src/raft/raft.go': lab['src/raft/raft.go']
       .replace('"6.5840/labrpc"', '$&\n"6.5840/raftapi"\n"6.5840/tester1"')
       .replace(') *Raft {', ') raftapi.Raft {\ntester.Annotate("", "", "")')
@@ -102,21 +121,26 @@ const lab2025 = edited(
   ['src/raft/', 'src/raft1/'],
 );
 
-const built = async (t: Test, files: Files) =>
-  (await buildLab(findLab(folderWith(t, files)), buildFolder(t))).program;
+/** Builds a lab with these files, and returns the path of the program. */
+async function buildProgram(t: Test, files: Files) {
+  const { program } = await buildLab(findLab(folderWith(t, files)), buildFolder(t));
+  return program;
+}
 
-/** Starts the program as n1, the first of `names`. */
-function start(t: Test, program: string, disk: string, names = ['n1']) {
+/** Starts the program as n1, which saves its state in the folder `disk`. No other node runs. */
+function startNode(t: Test, program: string, disk: string, cluster = ['n1']) {
   const child = spawn(program, { env: { ...process.env, BUG: '', RAFT_DATA_DIR: disk } });
   t.teardown(() => void child.kill('SIGKILL'));
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  let errors = '';
-  let id = 0;
-  child.stderr.on('data', (text) => (errors += text));
+  let stderr = '';
+  let lastId = 0;
+  child.stderr.on('data', (text) => (stderr += text));
   child.stdin.on('error', () => {});
-  const ended = once(child, 'close').then(([code]) => ({ code, errors }));
+  const ended = once(child, 'close').then(([code]) => ({ code, errors: stderr }));
+
   const send = (src: string, body: Body) =>
     child.stdin.write(`${JSON.stringify({ src, dest: 'n1', body })}\n`);
+
   /** The next message that fits, or an empty one if the program ends first. */
   const next = async (fits: (body: Body) => boolean): Promise<Body> => {
     const line = await lines.next();
@@ -124,86 +148,155 @@ function start(t: Test, program: string, disk: string, names = ['n1']) {
     const { body } = JSON.parse(line.value);
     return fits(body) ? body : next(fits);
   };
+
+  /** Sends a request, by default as a client, and returns the reply. */
   const ask = (body: Body, src = 'c1') => {
-    send(src, { ...body, msg_id: ++id });
-    return next((reply) => reply.in_reply_to === id);
+    lastId++;
+    send(src, { ...body, msg_id: lastId });
+    return next((reply) => reply.in_reply_to === lastId);
   };
+
+  /** Repeats a request until the node has become the leader, and returns that reply. */
   const askLeader = async (body: Body): Promise<Body> => {
     const reply = await ask(body);
-    return reply.code === 11 ? sleep(20).then(() => askLeader(body)) : reply;
+    if (reply.code !== errorCodes.unavailable) return reply;
+    await sleep(20);
+    return askLeader(body);
   };
-  const ready = ask({ type: 'init', node_id: 'n1', node_ids: names });
-  return { child, ready, ended, send, next, ask, askLeader };
+
+  const kill = async () => {
+    child.kill('SIGKILL');
+    await ended;
+  };
+
+  /** Closes the node's input, and returns its exit code and its standard error. */
+  const stop = () => {
+    child.stdin.end();
+    return ended;
+  };
+
+  const ready = ask({ type: 'init', node_id: 'n1', node_ids: cluster });
+  return { ready, send, next, ask, askLeader, kill, stop };
 }
 
-for (const [year, files, inside, layout] of [
-  [2020, lab2020, 'src/raft', 'raft without go.mod'],
-  [2022, lab2022, 'src', 'raft in module example.com/my/labs'],
-  [2024, lab, '.', 'raft in module 6.5840'],
-  [2025, lab2025, '.', 'raft1 in module 6.5840'],
-] as const) {
-  test(`a lab of ${year} serves clients, also after it is killed`, withGo, async (t) => {
-    const [folder, disk] = [folderWith(t, files), folderWith(t)];
-    const result = await buildLab(findLab(join(folder, inside)), folderWith(t));
-    t.equal(result.layout, layout);
+/** Builds a lab, and starts it as a cluster of one node with an empty disk. */
+async function buildAndStartNode(t: Test, files: Files) {
+  const program = await buildProgram(t, files);
+  const node = startNode(t, program, folderWith(t));
+  await node.ready;
+  return node;
+}
+
+/**
+ * When it starts, a node reports to the judge where its saved snapshot ends (`takenAt`, or 0), and
+ * whether the year's tester forbids applying an index again (`isStrict`).
+ */
+const isBootReport = (body: Body) => body.type === 'boot';
+
+// `path` is the folder within the lab that the user names. `layout` is how `stress` describes it.
+const years = [
+  { year: 2020, files: lab2020, path: 'src/raft', layout: 'raft without go.mod' },
+  { year: 2022, files: lab2022, path: 'src', layout: 'raft in module example.com/my/labs' },
+  { year: 2024, files: lab, path: '.', layout: 'raft in module 6.5840' },
+  { year: 2025, files: lab2025, path: '.', layout: 'raft1 in module 6.5840' },
+];
+
+for (const { year, files, path, layout } of years) {
+  test(`a lab of ${year} serves clients, and keeps their data after a kill`, withGo, async (t) => {
+    const folder = folderWith(t, files);
+    const disk = folderWith(t);
+
+    const build = await buildLab(findLab(join(folder, path)), folderWith(t));
+
+    t.equal(build.layout, layout);
     t.deepEqual(filesIn(folder), files, 'the folder is unchanged');
 
-    const first = start(t, result.program, disk);
-    t.equal((await first.ready).type, 'init_ok');
-    t.equal((await first.askLeader({ type: 'read', key: 0 })).code, 20);
-    t.equal((await first.ask({ type: 'write', key: 'x', value: 1 })).code, 12);
-    // Enough for a snapshot.
-    for (let key = 0; key < 40; key++) await first.ask({ type: 'write', key, value: key });
-    t.equal((await first.ask({ type: 'cas', key: 39, from: 0, to: 7 })).code, 22);
-    t.equal((await first.ask({ type: 'cas', key: 39, from: 39, to: 7 })).type, 'cas_ok');
-    first.child.kill('SIGKILL');
-    await first.ended;
+    const node = startNode(t, build.program, disk);
+    const initReply = await node.ready;
+    t.equal(initReply.type, 'init_ok');
 
-    const second = start(t, result.program, disk);
-    await second.ready;
-    t.deepEqual(await second.next(({ type }) => type === 'boot'), {
+    const readOfMissingKey = await node.askLeader({ type: 'read', key: 0 });
+    t.equal(readOfMissingKey.code, errorCodes.keyDoesNotExist);
+
+    const writeOfTextKey = await node.ask({ type: 'write', key: 'x', value: 1 });
+    t.equal(writeOfTextKey.code, errorCodes.malformed);
+
+    // These writes take the log past entry 30, where the adapter asks for a snapshot.
+    for (let key = 0; key < 40; key++) await node.ask({ type: 'write', key, value: key });
+
+    const wrongSwap = await node.ask({ type: 'cas', key: 39, from: 0, to: 7 });
+    t.equal(wrongSwap.code, errorCodes.preconditionFailed);
+
+    const rightSwap = await node.ask({ type: 'cas', key: 39, from: 39, to: 7 });
+    t.equal(rightSwap.type, 'cas_ok');
+
+    await node.kill();
+    const restarted = startNode(t, build.program, disk);
+    await restarted.ready;
+
+    // The adapter takes no snapshots with the lab of 2020.
+    const bootReport = await restarted.next(isBootReport);
+    t.deepEqual(bootReport, {
       type: 'boot',
       takenAt: year === 2020 ? 0 : 30,
       isStrict: year === 2022,
     });
-    t.equal((await second.askLeader({ type: 'read', key: 0 })).value, 0);
-    t.equal((await second.ask({ type: 'read', key: 39 })).value, 7);
-    second.child.stdin.end();
-    t.deepEqual(await second.ended, { code: 0, errors: year === 2022 ? 'hello\n' : '' });
+
+    const earlyKey = await restarted.askLeader({ type: 'read', key: 0 });
+    const swappedKey = await restarted.ask({ type: 'read', key: 39 });
+    t.equal(earlyKey.value, 0);
+    t.equal(swappedKey.value, 7);
+
+    // What a lab prints goes to standard error, because standard output is for messages.
+    const ending = await restarted.stop();
+    t.deepEqual(ending, { code: 0, errors: year === 2022 ? 'hello\n' : '' });
   });
 }
 
-test('calls and replies show their fields, and no msg_id comes twice', withGo, async (t) => {
-  const program = await built(
-    t,
-    edited(lab, ['type RequestVoteReply struct {', '$&\nType string\nData []byte\nhidden int']),
-  );
+test('RPCs become JSON with their exported fields, and no msg_id is reused', withGo, async (t) => {
+  // The reply gets a field that is named like the message's `type`, bytes, and an unexported field.
+  const files = edited(lab, [
+    'type RequestVoteReply struct {',
+    '$&\nType string\nData []byte\nhidden int',
+  ]);
+  const program = await buildProgram(t, files);
   const disk = folderWith(t);
-  const isCall = (body: Body) => body.type === 'RequestVote';
-  const node = start(t, program, disk, ['n1', 'n2']);
+  const isRequestVote = (body: Body) => body.type === 'RequestVote';
+
+  // n2 never answers, so n1 keeps campaigning. `gob` has the arguments in Go's own encoding.
+  const node = startNode(t, program, disk, ['n1', 'n2']);
   await node.ready;
-  const { gob, msg_id, ...call } = await node.next(isCall);
-  t.deepEqual(call, {
+  const { gob, msg_id, ...firstCall } = await node.next(isRequestVote);
+  const read = await node.ask({ type: 'read', key: 1 });
+
+  t.deepEqual(firstCall, {
     type: 'RequestVote',
     Term: 1,
     CandidateId: 0,
     LastLogIndex: 0,
     LastLogTerm: 0,
   });
-  t.equal((await node.ask({ type: 'read', key: 1 })).code, 11);
-  node.child.kill('SIGKILL');
-  await node.ended;
+  t.equal(read.code, errorCodes.unavailable);
 
-  const again = start(t, program, disk, ['n1', 'n2']);
-  await again.ready;
-  const later = await again.next(isCall);
-  t.ok(Number(later.Term) > 1 && Number(later.msg_id) > Number(msg_id));
-  const reply = await again.ask({ ...call, gob, Type: 'read' }, 'n2');
+  await node.kill();
+  const restarted = startNode(t, program, disk, ['n1', 'n2']);
+  await restarted.ready;
+  const laterCall = await restarted.next(isRequestVote);
+
+  t.ok(
+    Number(laterCall.Term) > 1 && Number(laterCall.msg_id) > Number(msg_id),
+    'neither the term nor the msg_id starts over',
+  );
+
+  // n1 gets its first call back as if from n2, with a `Type` that must not be taken for `type`.
+  const reply = await restarted.ask({ ...firstCall, gob, Type: 'read' }, 'n2');
+
+  // `gob` and `Term` depend on how often n1 has campaigned, so they are blanked.
   t.deepEqual(
     { ...reply, gob: '', Term: 0 },
     {
       type: 'RequestVoteReply',
-      in_reply_to: 2,
+      in_reply_to: 2, // The init message was request 1.
       gob: '',
       Term: 0,
       VoteGranted: false,
@@ -213,78 +306,94 @@ test('calls and replies show their fields, and no msg_id comes twice', withGo, a
   );
 });
 
-test('Make may take options after the usual arguments', withGo, async (t) => {
+test('a lab whose Make takes options after the usual arguments works', withGo, async (t) => {
   const files = edited(lab, [
     'applyCh chan ApplyMsg) *Raft',
     'applyCh chan ApplyMsg, options ...func(*Raft)) *Raft',
   ]);
-  t.notDeepEqual(files, lab);
-  const node = start(t, await built(t, files), folderWith(t));
-  await node.ready;
-  t.equal((await node.askLeader({ type: 'write', key: 1, value: 1 })).type, 'write_ok');
+  t.notDeepEqual(files, lab, 'the edit has applied');
+  const node = await buildAndStartNode(t, files);
+
+  const reply = await node.askLeader({ type: 'write', key: 1, value: 1 });
+
+  t.equal(reply.type, 'write_ok');
 });
 
-test('a Raft may call itself', withGo, async (t) => {
+test('a lab that sends RPCs to itself works', withGo, async (t) => {
+  // Our candidate counts its own vote, and skips itself among the peers. This one does neither.
   const files = edited(lab, ['\n\tcountVote()', ''], ['if peer == rf.me {', 'if false {']);
-  const node = start(t, await built(t, files), folderWith(t));
-  await node.ready;
-  t.equal((await node.askLeader({ type: 'write', key: 1, value: 1 })).type, 'write_ok');
+  const node = await buildAndStartNode(t, files);
+
+  const reply = await node.askLeader({ type: 'write', key: 1, value: 1 });
+
+  t.equal(reply.type, 'write_ok');
 });
 
 test("a student's changes to the persister are kept", withGo, async (t) => {
+  // This Persister prints "mine" whenever it saves.
   const files = edited(lab, ['p.raftstate, p.snapshot = state, snapshot', '$&\nprintln("mine")']);
-  const node = start(t, await built(t, files), folderWith(t));
-  await node.ready;
+  const node = await buildAndStartNode(t, files);
+
   await node.askLeader({ type: 'read', key: 1 });
-  node.child.stdin.end();
-  t.match((await node.ended).errors, /^mine/);
+  const { errors } = await node.stop();
+
+  t.match(errors, /^mine/);
 });
 
-test('a write that was cut off leaves the state before it', withGo, async (t) => {
-  const [program, disk] = [await built(t, lab), folderWith(t)];
-  const node = start(t, program, disk);
+test('if its last save is damaged, a node restarts with the one before', withGo, async (t) => {
+  const program = await buildProgram(t, lab);
+  const disk = folderWith(t);
+  const node = startNode(t, program, disk);
   await node.ready;
   for (const value of [1, 2]) await node.askLeader({ type: 'write', key: 1, value });
-  node.child.kill('SIGKILL');
-  await node.ended;
-  const [newest] = fs
+  await node.kill();
+
+  // A node saves to two files in turn. The larger one has the longer log, so it is the newer one.
+  // Overwriting it from byte 40 leaves its header as it is, but breaks its checksum.
+  const [newerFile] = fs
     .readdirSync(disk)
     .map((name) => join(disk, name))
     .sort((a, b) => fs.statSync(b).size - fs.statSync(a).size);
-  fs.writeFileSync(newest, fs.readFileSync(newest).fill(255, 40));
-  const again = start(t, program, disk);
-  await again.ready;
-  t.equal((await again.askLeader({ type: 'read', key: 1 })).value, 1);
+  fs.writeFileSync(newerFile, fs.readFileSync(newerFile).fill(255, 40));
+
+  const restarted = startNode(t, program, disk);
+  await restarted.ready;
+  const reply = await restarted.askLeader({ type: 'read', key: 1 });
+
+  t.equal(reply.value, 1);
 });
 
-test('a Raft that skips an index on applyCh is reported as it is', withGo, async (t) => {
+test('if Raft skips an index on applyCh, the node reports the wrong index', withGo, async (t) => {
+  // This Raft announces each entry with an index that is 1 too high.
   const files = edited(lab, ['CommandIndex: rf.lastApplied', '$& + 1']);
-  const node = start(t, await built(t, files), folderWith(t));
-  await node.ready;
-  t.deepEqual(await node.next(({ type }) => type === 'boot'), {
-    type: 'boot',
-    takenAt: 0,
-    isStrict: false,
-  });
-  let seen: Body = {};
-  // A node refuses writes until it leads.
-  for (let msg_id = 100; seen.type !== 'apply'; msg_id++) {
+  const node = await buildAndStartNode(t, files);
+  const bootReport = await node.next(isBootReport);
+  t.deepEqual(bootReport, { type: 'boot', takenAt: 0, isStrict: false });
+
+  // A node refuses writes until it leads, so repeat the write until an entry is applied.
+  let message: Body = {};
+  for (let msg_id = 100; message.type !== 'apply'; msg_id++) {
     await sleep(20);
     node.send('c1', { type: 'write', key: 1, value: 7, msg_id });
-    seen = await node.next(() => true);
+    message = await node.next(() => true);
   }
-  t.equal(seen.index, 2);
-  t.match(String(seen.command), /^write key 1 = 7 \(n1-\d+\)$/);
+
+  t.equal(message.index, 2, 'the first entry is reported with index 2');
+  // "write key 1 = 7 (n1-1799099279461013)"
+  t.match(String(message.command), /^write key 1 = 7 \(n1-\d+\)$/);
 });
 
-const refusal = (t: Test, folder: string): Promise<string> =>
-  Promise.resolve()
-    .then(() => buildLab(findLab(folder), buildFolder(t)))
-    .then(
-      () => 'built',
-      (error) => (error instanceof UsageError ? error.message : `crashed: ${error}`),
-    );
+/** Returns 'built', the message for the user if the lab is refused, or 'crashed: …'. */
+async function tryToBuild(t: Test, folder: string): Promise<string> {
+  try {
+    await buildLab(findLab(folder), buildFolder(t));
+    return 'built';
+  } catch (error) {
+    return error instanceof UsageError ? error.message : `crashed: ${error}`;
+  }
+}
 
+/** Sets an environment variable until the test ends. */
 function setEnvironment(t: Test, name: string, value: string): void {
   const before = process.env[name];
   process.env[name] = value;
@@ -294,57 +403,95 @@ function setEnvironment(t: Test, name: string, value: string): void {
   });
 }
 
-test('a folder without a Raft is refused, and so is a machine without Go', async (t) => {
-  t.match(await refusal(t, join(folderWith(t), 'typo')), /^The folder .*typo does not exist\.$/);
-  t.match(await refusal(t, folderWith(t)), /^No 6\.5840 Raft was found in /);
-  setEnvironment(t, 'PATH', folderWith(t));
-  t.match(await refusal(t, folderWith(t, lab)), /`go` is not on your PATH/);
+test('a folder that is missing, or has no Raft, is refused', async (t) => {
+  const missingFolder = join(folderWith(t), 'typo');
+  const emptyFolder = folderWith(t);
+
+  // "The folder /tmp/a lab-KAhVwa/typo does not exist."
+  t.match(await tryToBuild(t, missingFolder), /^The folder .*typo does not exist\.$/);
+  t.match(await tryToBuild(t, emptyFolder), /^No 6\.5840 Raft was found in /);
 });
 
-test("compile errors name the student's file and line", withGo, async (t) => {
+test('without Go on the PATH, a lab is refused', async (t) => {
+  setEnvironment(t, 'PATH', folderWith(t));
+
+  const refusal = await tryToBuild(t, folderWith(t, lab));
+
+  t.match(refusal, /`go` is not on your PATH/);
+});
+
+test("a compile error names the student's file and line", withGo, async (t) => {
   const folder = folderWith(t, { ...lab, 'src/raft/util.go': 'package raft\n\nvar x = typo\n' });
+
+  const refusal = await tryToBuild(t, folder);
+
   t.equal(
-    await refusal(t, folder),
+    refusal,
     `The Raft in ${folder}/src/raft does not compile:\n  ${folder}/src/raft/util.go:3:9: undefined: typo`,
   );
-  t.match(
-    await refusal(t, folderWith(t, without(lab, /labgob/))),
-    /raft\.go imports "6\.5840\/labgob"/,
-  );
 });
 
-test('a module that cannot be downloaded is named, and so is the network', withGo, async (t) => {
+test('a missing package of the lab is named, with the file that imports it', withGo, async (t) => {
+  const folder = folderWith(t, without(lab, /labgob/));
+
+  const refusal = await tryToBuild(t, folder);
+
+  t.match(refusal, /raft\.go imports "6\.5840\/labgob"/);
+});
+
+test('a failed download names the module and the network, not the code', withGo, async (t) => {
+  // This module proxy hangs up on every request.
   const proxy = createServer(({ socket }) => socket.destroy()).listen(0, '127.0.0.1');
   t.teardown(() => proxy.close());
   await once(proxy, 'listening');
+  const brokenProxyUrl = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+
+  // These settings keep Go from asking any other server.
   for (const name of ['GOPROXY', 'GOSUMDB']) setEnvironment(t, name, 'off');
   setEnvironment(t, 'GONOPROXY', 'none');
-  const util = 'package raft\n\nimport _ "example.com/absent"\n';
-  for (const address of ['off', `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`])
-    for (const required of ['', 'require example.com/absent v1.0.0\n']) {
-      process.env.GOPROXY = address;
-      const files = { 'src/raft/util.go': util, 'src/go.mod': lab['src/go.mod'] + required };
-      const says = await refusal(t, folderWith(t, { ...lab, ...files }));
-      t.match(says, /^Go could not download example\.com\/absent, [^]*network/);
-      t.doesNotMatch(says, /does not compile/);
+
+  // Go words its error differently in each of the four cases.
+  for (const goProxy of ['off', brokenProxyUrl]) {
+    for (const requirement of ['', 'require example.com/absent v1.0.0\n']) {
+      process.env.GOPROXY = goProxy;
+      const folder = folderWith(t, {
+        ...lab,
+        'src/raft/util.go': 'package raft\n\nimport _ "example.com/absent"\n',
+        'src/go.mod': lab['src/go.mod'] + requirement,
+      });
+
+      const refusal = await tryToBuild(t, folder);
+
+      // "Go could not download example.com/absent, which the lab needs: … Check your network …"
+      t.match(refusal, /^Go could not download example\.com\/absent, [^]*network/);
+      t.doesNotMatch(refusal, /does not compile/);
     }
+  }
 });
 
-test("the student's settings for Go don't get in the way", withGo, async (t) => {
+test("a lab builds despite Go settings that would break the student's build", withGo, async (t) => {
   setEnvironment(t, 'GOFLAGS', '-mod=vendor');
   setEnvironment(t, 'GOWORK', '/missing/go.work');
   setEnvironment(t, 'GOTOOLCHAIN', 'go1.999.0');
   setEnvironment(t, 'GO111MODULE', 'off');
   setEnvironment(t, 'GOPROXY', 'off');
-  t.equal(await refusal(t, folderWith(t, edited(lab2025, ['go 1.22', 'go 1.999.0']))), 'built');
+  // Its go.mod, too, asks for a version of Go that doesn't exist.
+  const folder = folderWith(t, edited(lab2025, ['go 1.22', 'go 1.999.0']));
+
+  t.equal(await tryToBuild(t, folder), 'built');
 });
 
 test('a lab that relies on the loop variables of Go 1.22 needs that version', withGo, async (t) => {
+  // Our goroutines get `peer` as an argument. These capture the loop variable instead, which all
+  // iterations share before Go 1.22.
   const files = edited(lab2025, ['go func(peer int)', 'go func()'], ['}(peer)', '}()']);
-  t.match(
-    await refusal(t, folderWith(t, files)),
+
+  const outcome = await tryToBuild(t, folderWith(t, files));
+
+  // An older Go gets "… needs Go 1.22 … election.go:<line> would share the variable peer …".
+  const expected =
     Number(goVersion) < 22
       ? /needs Go 1\.22.*election\.go:\d+ would share the variable peer/
-      : /^built$/,
-  );
+      : /^built$/;
+  t.match(outcome, expected);
 });

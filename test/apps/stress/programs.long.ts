@@ -1,4 +1,6 @@
-// `stress` meets programs as they are: those that rely on details of Maelstrom, and labs that have only elections.
+// `stress` runs programs without changes: nodes that rely on details of Maelstrom, and labs (Go
+// code for MIT 6.5840) that have only elections so far. It exits with 1 if a rule is broken, and
+// with 2 if it can't judge the run or rejects a flag.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -9,47 +11,76 @@ import { testLabFolder, runStress, readGzipped } from './command.ts';
 import { nothingIsBroken } from '../../phrases.ts';
 
 const withGo = { skip: spawnSync('go', ['version']).status !== 0 };
-const envelope = [
+
+/**
+ * Runs a node that votes for everybody, so a run that works ends with a broken rule. The variable
+ * NEED chooses the detail of Maelstrom that the node relies on.
+ */
+const pickyNodeArgs = [
   '--exec',
   `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/envelope.cjs'))}`,
   '--nodes',
   '3',
 ];
 
-test('messages from clients and from nodes have an id', async (t) => {
-  const { code, says } = await runStress(t, envelope, { NEED: 'id' });
+test('a node that insists on a top-level id in every message runs and is judged', async (t) => {
+  const { code, says } = await runStress(t, pickyNodeArgs, { NEED: 'id' });
+
   t.equal(code, 1, says);
   t.match(says, /One vote per term/);
 });
 
-test('a program that sends to n0 is told of the flag, and runs with it', async (t) => {
-  const without = await runStress(t, envelope, { NEED: 'n0' });
-  t.equal(without.code, 2);
-  t.match(without.says, /sent a message to "n0".* add `--first-node n0`/);
-  const { code, says } = await runStress(t, [...envelope, '--first-node', 'n0'], { NEED: 'n0' });
+test('a node that counts from n0 is told to add --first-node n0', async (t) => {
+  const { code, says } = await runStress(t, pickyNodeArgs, { NEED: 'n0' });
+
+  t.equal(code, 2);
+  // 'Node n1 sent a message to "n0", … If your program counts from n0, add `--first-node n0`.'
+  t.match(says, /sent a message to "n0".* add `--first-node n0`/);
+});
+
+test('with --first-node n0, a node that counts from n0 runs and is judged', async (t) => {
+  const args = [...pickyNodeArgs, '--first-node', 'n0'];
+
+  const { code, says } = await runStress(t, args, { NEED: 'n0' });
+
   t.equal(code, 1, says);
   t.match(says, /One vote per term/);
-  const wrong = await runStress(t, [...envelope, '--first-node', 'n7']);
-  t.deepEqual([wrong.code, /expects n0 or n1/.test(wrong.says)], [2, true]);
+});
+
+test('--first-node n7 is refused', async (t) => {
+  const { code, says } = await runStress(t, [...pickyNodeArgs, '--first-node', 'n7']);
+
+  const namesChoices = /expects n0 or n1/.test(says);
+  t.deepEqual([code, namesChoices], [2, true], 'it exits with 2, and names the valid choices');
 });
 
 test('a lab with only elections gets faults, and is told what was checked', withGo, async (t) => {
   const args = [testLabFolder, '--real-time', '--nodes', '3', '--seconds', '2', '--out', '.'];
+
+  // With ONLY_ELECTIONS, our lab's Start ignores commands, as in the course's skeleton.
   const { code, says, cwd } = await runStress(t, args, { ONLY_ELECTIONS: '1', BUG: '' });
+
   t.equal(code, 2, says);
   t.ok(says.includes(`Testing the Raft in ${join(testLabFolder, 'src/raft')}`));
   t.match(says, /only elections so far, and breaks none of the 4 rules/);
+  // "faults 4 partitions, 1 pause, 1 kill, 43 lost messages"
   t.match(says, /faults \d+ partitions?, (1 pause, )?1 kill/);
-  for (const words of [/--names/, nothingIsBroken]) t.doesNotMatch(says, words);
+  t.doesNotMatch(says, /--names/, "the other rules aren't off because of unknown field names");
+  t.doesNotMatch(says, nothingIsBroken);
+
   const [header] = readGzipped(join(cwd, 'recording.jsonl.gz')).split('\n');
-  t.equal(JSON.parse(header).firstServer, 0);
-  const again = await runStress(t, ['recording.jsonl.gz'], {}, cwd);
-  t.match(again.says, /only elections so far/);
+  t.equal(JSON.parse(header).firstServer, 0, 'the recording notes that n1 is server 0 in the lab');
+
+  // Judging the recording again comes to the same conclusion.
+  const rejudged = await runStress(t, ['recording.jsonl.gz'], {}, cwd);
+  t.match(rejudged.says, /only elections so far/);
 });
 
 test('a lab with only elections is caught voting twice', withGo, async (t) => {
   const args = [testLabFolder, '--real-time', '--faults', 'delay', '--seconds', '60', '--out', '.'];
+
   const { code, says } = await runStress(t, args, { ONLY_ELECTIONS: '1', BUG: 'votes-twice' });
+
   t.equal(code, 1, says);
   t.match(says, /One vote per term/);
   t.doesNotMatch(says, /--names/);

@@ -1,5 +1,6 @@
-// A node that votes for everybody, and relies on a detail of Maelstrom.
-// NEED=id: insists on the top-level id of every message. NEED=n0: numbers the nodes from n0, as --node-count does.
+// A node for programs.long.ts that votes for everybody, and relies on one detail of Maelstrom.
+// With NEED=id, it crashes on a message without a top-level id. With NEED=n0, it ignores the names
+// of its peers, and numbers them from n0, as Maelstrom's --node-count does.
 
 let me;
 let term = 0;

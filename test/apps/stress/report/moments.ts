@@ -1,4 +1,5 @@
-// Small recordings for the tests of a moment.
+// Small, handwritten recordings of `stress` runs, for tests of a "moment": the excerpt of a
+// recording that shows the messages that prove a bug.
 
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts';
@@ -11,17 +12,22 @@ import { Script } from '../judge/script.ts';
 /** A script that is also written down as a recording. */
 export class RecordedScript extends Script {
   ms = 0;
+  /** The lines of the recording. The program's name has markup, which a page must escape. */
   readonly lines = [JSON.stringify({ ...this.judge.header, program: 'ruby <b>raft.rb</b>' })];
 
+  /** Each event takes a millisecond. */
   override see(happening: RecordedEvent) {
-    this.lines.push(JSON.stringify({ ms: ++this.ms, ...happening }));
+    this.ms++;
+    this.lines.push(JSON.stringify({ ms: this.ms, ...happening }));
     return super.see(happening, this.ms);
   }
 
+  /** The leader sends a heartbeat, and the follower accepts it. */
   beat(leader: string, follower: string, term: number) {
     return this.store(leader, follower, term, [0, 0], []);
   }
 
+  /** Judges the recorded lines from the start, and returns their excerpt. */
   async moment() {
     const source = toLineSource('recording.jsonl', this.lines);
     const judge = await judgeRecording(source, await readRecordingHeader(source));
@@ -29,45 +35,59 @@ export class RecordedScript extends Script {
   }
 }
 
-/** n2 acknowledges entries of n1, and later refuses the next one. n3 gets them, too, and answers with `fromN3`. */
+/**
+ * n2 acknowledges `count` entries of the leader n1, and then refuses the next one, so it has lost
+ * an entry. n3 gets the same `count` entries, and answers each with `fromN3`, or not at all.
+ */
 export function losesEntry(count: number, fromN3?: MessageBody): RecordedScript {
-  const tape = new RecordedScript().elect('n1', 1, 'n2');
+  const run = new RecordedScript().elect('n1', 1, 'n2');
+
   for (let index = 0; index < count; index++) {
+    // The previous entry's index and term. Before the first entry, both are 0.
     const prev = [index, Math.min(index, 1)] as const;
-    const request = tape.deliver(tape.append('n1', 'n3', 1, prev, [1]));
-    if (fromN3) tape.deliver(tape.reply(request, fromN3));
-    tape.store('n1', 'n2', 1, prev, [1]);
+    const request = run.deliver(run.append('n1', 'n3', 1, prev, [1]));
+    if (fromN3) run.deliver(run.reply(request, fromN3));
+    run.store('n1', 'n2', 1, prev, [1]);
   }
-  tape.answer(tape.append('n1', 'n2', 1, [count, 1], [1]), { success: false });
-  return tape;
+
+  run.answer(run.append('n1', 'n2', 1, [count, 1], [1]), { success: false });
+  return run;
 }
 
-/** Makes it the recording of a lab. */
-export function asLabRecording(tape: RecordedScript): RecordedScript {
-  tape.lines[0] = JSON.stringify({ ...JSON.parse(tape.lines[0]), firstServer: 0 });
-  return tape;
+/** Changes the header to that of a 6.5840 lab, whose own number for n1 is 0. */
+export function asLabRecording(run: RecordedScript): RecordedScript {
+  run.lines[0] = JSON.stringify({ ...JSON.parse(run.lines[0]), firstServer: 0 });
+  return run;
 }
 
+/** Text from a program that a page must not treat as HTML. */
 export const htmlInjection = '<img src=x onerror="alert(1)">';
 
-/** n2 votes for n1, is restarted, and votes for n3 in the same term. In between, n1 sends heartbeats. */
+/**
+ * n2 votes for n1, is restarted, and votes for n3 in the same term. Before the restart, n1 sends
+ * `beats` heartbeats, and `between` can add events after each. `htmlInjection` appears twice: in
+ * the first vote, and in n2's standard error.
+ */
 export function votesTwice(
   beats: number,
-  between: (tape: RecordedScript) => void = () => {},
+  between: (run: RecordedScript) => void = () => {},
 ): RecordedScript {
-  const tape = new RecordedScript();
-  tape.see({ type: 'partition', groups: [['n1', 'n2'], ['n3']] });
-  tape.ms += 5000;
-  tape.answer(tape.ask('n1', 'n2', 1), { vote_granted: true, gob: 'AAAA', note: htmlInjection });
-  tape.see({ type: 'stderr', node: 'n2', text: `voted ${htmlInjection}` });
+  const run = new RecordedScript();
+  run.see({ type: 'partition', groups: [['n1', 'n2'], ['n3']] });
+  run.ms += 5000;
+
+  run.answer(run.ask('n1', 'n2', 1), { vote_granted: true, gob: 'AAAA', note: htmlInjection });
+  run.see({ type: 'stderr', node: 'n2', text: `voted ${htmlInjection}` });
+
   for (let beat = 0; beat < beats; beat++) {
-    tape.beat('n1', 'n2', 1);
-    between(tape);
+    run.beat('n1', 'n2', 1);
+    between(run);
   }
-  tape.restart('n2');
-  tape.see({ type: 'heal' });
-  tape.elect('n3', 1, 'n2');
-  tape.see({ type: 'stderr', node: 'n2', text: 'voted again' });
-  tape.see({ type: 'end', reason: 'proof' });
-  return tape;
+
+  run.restart('n2');
+  run.see({ type: 'heal' });
+  run.elect('n3', 1, 'n2');
+  run.see({ type: 'stderr', node: 'n2', text: 'voted again' });
+  run.see({ type: 'end', reason: 'proof' });
+  return run;
 }

@@ -1,4 +1,7 @@
-// A lab that panics, hangs, spins, or leaks gets a result with its own lines, and leaves nothing behind.
+// A lab is a student's Raft in Go. If it panics, deadlocks, spins, or leaks memory in virtual time,
+// `stress` must say so, and point to the student's own lines. Our lab has these bugs in
+// ../lab/src/raft/crashes.go, where a comment such as `// panic` marks each expected line.
+// A heading starts with "Broken" for a proven bug, and with "Check this" for a likely one.
 
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -24,83 +27,113 @@ import { testLabFolder, sharedFolder } from '../command.ts';
 const lab = findLab(testLabFolder);
 const folder = sharedFolder('crashes-');
 
-const nodes = ['n1', 'n2', 'n3'];
 const header = {
   format: recordingFormat,
   version: recordingVersion,
   program: 'lab',
-  nodes,
+  nodes: ['n1', 'n2', 'n3'],
   seed: 1,
   faults: [],
   firstServer: 0,
 } as const;
-const lessonOf = () => '';
+
+const noLessonLink = () => '';
+
+/** The lab is built once, by the first test that runs it. */
 let program: Promise<string> | undefined;
 
-async function run(bug: string, recording?: string) {
+/** Runs the lab with this bug, and returns the judge. It saves a recording if it gets a path. */
+async function runWithBug(bug: string, recording?: string) {
   program ??= buildLabScenario(lab, folder);
-  const settings = { RAFT_SEED: '1', RAFT_SECONDS: '30', RAFT_NODES: '3', RAFT_FAULTS: '' };
   const env = {
     ...goRuntimeEnvironment,
-    ...settings,
+    RAFT_SEED: '1',
+    RAFT_SECONDS: '30',
+    RAFT_NODES: '3',
+    RAFT_FAULTS: '',
     BUG: bug,
+    // As in `stress`, a recorded run writes each event at once, and any other run buffers them.
     ...(recording && { RAFT_FLUSH: '1' }),
   };
-  return (await runInVirtualTime({ program: await program, env, header, recording })).judge;
+  const { judge } = await runInVirtualTime({ program: await program, env, header, recording });
+  return judge;
 }
 
-const planted = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
-const marked = (comment: string) =>
-  `crashes.go:${planted.findIndex((line) => line.endsWith(`// ${comment}`)) + 1}`;
-const resultOf = (judge) => summarizeStressRun(judge, lessonOf)[0];
+const crashesSource = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
+
+/** The number of the line in crashes.go that ends with this comment. */
+const lineMarked = (comment: string) =>
+  crashesSource.findIndex((line) => line.endsWith(`// ${comment}`)) + 1;
+
+/** The same line as a place, such as 'crashes.go:23'. */
+const placeMarked = (comment: string) => `crashes.go:${lineMarked(comment)}`;
+
+/** The places of a goroutine's stack, innermost first. */
 const placesOf = (stack) => stack.frames.map(({ file, line }) => `${basename(file)}:${line}`);
 
+const summaryOf = (judge) => summarizeStressRun(judge, noLessonLink);
+
 test(
-  "a crash is a result, with Go's words and only the student's lines",
+  "a crash is reported with Go's message, the crashed node, and only the student's lines",
   skipUnlessNewGo,
   async (t) => {
-    for (const [bug, says] of [
-      ['panic', /^panic: runtime error: index out of range/],
-      ['unlocks-twice', /^fatal error: sync: unlock of unlocked mutex$/],
-      ['fatal', /^os\.Exit\(1\).* giving up$/],
-      ['recursion', /^fatal error: stack overflow$/],
-    ] as const) {
-      const judge = await run(bug);
-      const [stack] = judge.ending.stacks;
+    const cases = [
+      { bug: 'panic', message: /^panic: runtime error: index out of range/, heading: /^Broken: / },
+      {
+        bug: 'unlocks-twice',
+        message: /^fatal error: sync: unlock of unlocked mutex$/,
+        heading: /^Broken: /,
+      },
+      // This one calls log.Fatal: "os.Exit(1), after printing: 2009/11/22 07:25:59 giving up"
+      { bug: 'fatal', message: /^os\.Exit\(1\).* giving up$/, heading: /^Broken: / },
+      // An overflow proves no bug, because Go's own limit for a stack is higher than ours.
+      { bug: 'recursion', message: /^fatal error: stack overflow$/, heading: /^Check this: / },
+    ];
+
+    for (const { bug, message, heading } of cases) {
+      const judge = await runWithBug(bug);
+
       t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
-      t.match(judge.finding.says, says);
-      // Go's own limit for a stack is higher than ours.
-      t.match(resultOf(judge).heading, bug === 'recursion' ? /^Check this: / : /^Broken: /);
-      t.ok(placesOf(stack).includes(marked(bug)));
-      t.ok(stack.frames.every(({ file }) => file.startsWith(lab.raft)));
-      t.deepEqual(
-        [stack.node],
-        [...judge.elections.leaders.values()].map((each) => each.from),
+      t.match(judge.finding.says, message);
+      t.match(summaryOf(judge)[0].heading, heading);
+
+      const [stack] = judge.ending.stacks;
+      t.ok(placesOf(stack).includes(placeMarked(bug)), 'the stack has the line of the bug');
+      t.ok(
+        stack.frames.every(({ file }) => file.startsWith(lab.raft)),
+        "the stack has only the student's files",
       );
+
+      // These bugs strike in a leader, and a run without faults has only one.
+      const leaders = [...judge.elections.leaders.values()].map((leader) => leader.from);
+      t.deepEqual([stack.node], leaders);
     }
-    t.notOk(existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt')));
+
+    // Before it panics, the lab writes this file to its working folder.
+    const isFileLeft =
+      existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt'));
+    t.notOk(isFileLeft, "the lab's file is neither in our folder nor in the student's");
   },
 );
 
 test(
-  'a panic is the same with a recording, in the recording, and on its page',
+  'a panic has the same summary with and without a recording, and the recording keeps its line',
   skipUnlessNewGo,
   async (t) => {
-    const file = join(folder, 'panic.jsonl.gz');
-    const summary = summarizeStressRun(await run('panic', file), lessonOf);
-    t.deepEqual(
-      summarizeStressRun(await run('panic'), lessonOf),
-      summary,
-      'no event is lost in a buffer',
-    );
-    const source = await openLogSource(file, 'panic');
-    const again = await judgeRecording(source, header);
-    t.deepEqual(summarizeStressRun(again, lessonOf), summary);
-    t.ok(
-      renderExcerptPage(await readRecordingExcerpt(source, again, lessonOf), []).includes(
-        marked('panic'),
-      ),
-    );
+    const recording = join(folder, 'panic.jsonl.gz');
+
+    const recordedSummary = summaryOf(await runWithBug('panic', recording));
+    const unrecordedSummary = summaryOf(await runWithBug('panic'));
+
+    t.deepEqual(unrecordedSummary, recordedSummary, 'no event is lost in a buffer');
+
+    // Judge the saved recording, and render its page.
+    const source = await openLogSource(recording, 'panic');
+    const judge = await judgeRecording(source, header);
+    t.deepEqual(summaryOf(judge), recordedSummary);
+
+    const page = renderExcerptPage(await readRecordingExcerpt(source, judge, noLessonLink), []);
+    t.ok(page.includes(placeMarked('panic')), 'the page names the line of the panic');
   },
 );
 
@@ -108,76 +141,87 @@ test(
   'a deadlock on applyCh shows who has the lock, and who waits for it',
   skipUnlessNewGo,
   async (t) => {
-    const { ending } = await run('applies-with-lock', join(folder, 'deadlock.jsonl.gz'));
-    const [taken, holder, ...waiters] = ending.stacks;
+    // Raft holds its lock while it sends on applyCh. The receiver is in Snapshot, which needs it.
+    const { ending } = await runWithBug('applies-with-lock', join(folder, 'deadlock.jsonl.gz'));
+
+    const [whereLockWasTaken, holder, ...waiters] = ending.stacks;
     t.equal(ending.reason, 'deadlock');
-    t.equal(placesOf(taken)[0], marked('takes the lock'));
+    t.equal(placesOf(whereLockWasTaken)[0], placeMarked('takes the lock'));
     t.deepEqual(
       [holder.says, placesOf(holder)[0]],
       [
         'the goroutine that took the lock now waits to send on a channel',
-        marked('applies-with-lock'),
+        placeMarked('applies-with-lock'),
       ],
     );
-    t.ok(
-      waiters.some(
-        ({ says, frames }) => /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot',
-      ),
-    );
+
+    const waitsInSnapshot = ({ says, frames }) =>
+      /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot';
+    t.ok(waiters.some(waitsInSnapshot), 'a goroutine waits for the lock in Snapshot');
   },
 );
 
 test('a goroutine that waits for its own lock is told so', skipUnlessNewGo, async (t) => {
-  const judge = await run('locks-twice');
-  const { ending } = judge;
-  t.equal(resultOf(judge).heading, 'Check this: A server hangs');
-  const holder = ending.stacks.find(({ says }) =>
-    says.endsWith('waits to take the same lock again'),
-  );
-  t.deepEqual([ending.reason, placesOf(holder)[0]], ['deadlock', marked('locks-twice')]);
+  const judge = await runWithBug('locks-twice');
+
+  t.equal(summaryOf(judge)[0].heading, 'Check this: A server hangs');
+
+  const { reason, stacks } = judge.ending;
+  const holder = stacks.find(({ says }) => says.endsWith('waits to take the same lock again'));
+  t.deepEqual([reason, placesOf(holder)[0]], ['deadlock', placeMarked('locks-twice')]);
 });
 
 test('a loop that never waits is stopped, and its line is named', skipUnlessNewGo, async (t) => {
+  // These loops poll the clock, print, and start RPCs.
   for (const bug of ['spin', 'floods-prints', 'floods-calls']) {
-    const judge = await run(bug);
-    const [{ ending }, { heading, lines }] = [judge, resultOf(judge)];
-    t.equal(ending.reason, 'spin', bug);
+    const judge = await runWithBug(bug);
+
+    const [{ heading, lines }] = summaryOf(judge);
+    t.equal(judge.ending.reason, 'spin', bug);
     t.match(heading, /^Check this: Virtual time can't run /);
+    // "crashes.go:34 in (*Raft).crash … or run `stress` with `--real-time`."
     t.match(lines.join(), /crashes\.go:\d+[^]*--real-time/);
-    const [line, mark] = [ending.stacks[0].frames[0].line, Number(marked(bug).split(':')[1])];
-    // The signal may come at either end of the loop.
-    t.ok(Math.abs(line - mark) <= 1, `line ${line}`);
+
+    // The signal that stops the loop may come at either end of it, so the line may be off by one.
+    const reportedLine = judge.ending.stacks[0].frames[0].line;
+    t.ok(Math.abs(reportedLine - lineMarked(bug)) <= 1, `line ${reportedLine}`);
   }
 });
 
-test('a lab that leaks is stopped, but not accused', skipUnlessNewGo, async (t) => {
-  const judge = await run('leak');
+test('a lab that leaks memory is stopped, but not called broken', skipUnlessNewGo, async (t) => {
+  const judge = await runWithBug('leak');
+
   t.equal(computeStressVerdict(judge), 'undecided');
+  // "… it needed more than 140 MB of memory. Look for goroutines that never exit, …"
   t.match(judge.ending.says, /more than \d+ MB of memory\. Look for goroutines/);
 });
 
 test(
-  'after SIGKILL of our process, neither the program nor its folder stays',
+  "if `stress` gets SIGKILL, the lab's process ends, and its temporary folder is removed",
   { timeout: 60_000 },
   async (t) => {
-    // The program shares a pipe with us, which ends only when it is gone.
+    // This script stands in for `stress`, and its `sleep` for the lab. It prints the folder's path.
     const script = `
     const { spawn } = require('node:child_process');
     const folder = require('./apps/stress/virtual/guarded-folder.ts').createGuardedFolder('raft-run-');
     const child = spawn('sleep', ['600'], { detached: true, stdio: 'inherit' });
     folder.guardGroup(child.pid);
     console.log(folder.path);`;
-    const ours = spawn(process.execPath, [...process.execArgv, '-e', script], {
+    const parent = spawn(process.execPath, [...process.execArgv, '-e', script], {
       cwd: packageRoot,
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    const path = await new Promise<string>((resolve) =>
-      ours.stdout.once('data', (text) => resolve(String(text).trim())),
+    const guardedFolder = await new Promise<string>((resolve) =>
+      parent.stdout.once('data', (text) => resolve(String(text).trim())),
     );
-    t.ok(existsSync(path));
-    ours.kill('SIGKILL');
-    await new Promise((resolve) => ours.once('close', resolve));
-    while (existsSync(path)) await new Promise((resolve) => setTimeout(resolve, 10));
+    t.ok(existsSync(guardedFolder));
+
+    parent.kill('SIGKILL');
+
+    // `sleep` shares the parent's output pipe, so 'close' comes only when both have ended. If the
+    // process or the folder stays, the test fails by its timeout.
+    await new Promise((resolve) => parent.once('close', resolve));
+    while (existsSync(guardedFolder)) await new Promise((resolve) => setTimeout(resolve, 10));
     t.pass('the pipe has ended, and the folder is gone');
   },
 );
