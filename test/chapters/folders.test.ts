@@ -1,4 +1,5 @@
-// A reader who opens the folder of a chapter finds the lesson, Raft, and what a student runs or edits.
+// The top of a chapter's folder has the lesson, the files with its rules and state, and a few files
+// that people run or edit. The lesson and docs/api.md must lead to the rules and the state.
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,29 +9,38 @@ import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
 
-/** The files at the top of a chapter's folder that are not a student's or a teacher's to run or edit. */
-const sourcesOf = ({ name }) =>
-  readdirSync(join(packageRoot, 'chapters', name))
+const filesToRunOrEdit = ['run.ts', 'exercise.ts', 'bug.ts', 'course.ts'];
+
+/** The files at the top of a chapter's folder that have its rules or its state. */
+const listSourceFiles = (chapter) =>
+  readdirSync(join(packageRoot, 'chapters', chapter.name))
     .filter((file) => !isJunkFile({ name: file }))
-    .filter((file) => file.endsWith('.ts') && !/^(run|exercise|bug|course)\.ts$/.test(file))
+    .filter((file) => file.endsWith('.ts') && !filesToRunOrEdit.includes(file))
     .sort();
 
 test('a lesson links to each file with its rules or its state', (t) => {
   for (const chapter of chapters) {
     const lesson = readPackageFile(lessonFile(chapter.name));
-    const unlinked = sourcesOf(chapter).filter(
-      (file) => file !== 'finished.ts' && !lesson.includes(`](${file})`),
-    );
+    // finished.ts only passes on the rules that the exercise doesn't ask for.
+    const files = listSourceFiles(chapter).filter((file) => file !== 'finished.ts');
+
+    const unlinked = files.filter((file) => !lesson.includes(`](${file})`));
+
     t.deepEqual(unlinked, [], chapter.name);
   }
   t.end();
 });
 
-test('docs/api.md lists exactly the public files of each chapter', (t) => {
+test("docs/api.md lists exactly the files with each chapter's rules and state", (t) => {
+  const page = readPackageFile('docs/api.md');
+
   for (const chapter of chapters) {
-    const [, row = ''] = readPackageFile('docs/api.md').split(`| \`${chapter.name}\` |`);
-    const listed = row.split('\n')[0].match(/[\w-]+\.ts/g) ?? [];
-    t.deepEqual(listed, sourcesOf(chapter), chapter.name);
+    // | `03-voting` | `finished.ts`, `voting.ts` |
+    const [, afterFirstCell = ''] = page.split(`| \`${chapter.name}\` |`);
+    const [restOfRow] = afterFirstCell.split('\n');
+    const listed = restOfRow.match(/[\w-]+\.ts/g) ?? [];
+
+    t.deepEqual(listed, listSourceFiles(chapter), chapter.name);
   }
   t.end();
 });

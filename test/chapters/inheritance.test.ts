@@ -1,4 +1,7 @@
-// Each chapter lists its rules anew, because their order matters. These tests notice what such a list, that of revisions, or a lesson leaves out.
+// Three lists of rules are written by hand, and these tests notice what they leave out: each
+// chapter's own list (written anew, because the order matters), the rules that a lesson shows, and
+// compat/revisions.ts. That file says which revision (a counter of changes to our rules) added each
+// "part", which is a rule or one of its conditions.
 
 import test from 'tape';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
@@ -16,47 +19,66 @@ const droppedOnPurpose = {
   '07-prevote': ['start-election', 'request-votes'],
 };
 
+/** True if the rule is the earlier one, or refines it, directly or in several steps. */
 const descendsFrom = (rule, earlier) =>
   rule !== undefined && (rule === earlier || descendsFrom(rule.refines, earlier));
 
 test('each chapter of Raft has every rule of the one before, as it is or refined', (t) => {
-  const raft = gradedChapters.filter(({ name }) => name !== '12-paxos');
-  for (const [place, { name, node }] of raft.slice(1).entries()) {
-    const missing = raft[place].node.rules
+  const raftChapters = gradedChapters.filter(({ name }) => name !== '12-paxos');
+
+  for (let index = 1; index < raftChapters.length; index++) {
+    const previous = raftChapters[index - 1];
+    const { name, node } = raftChapters[index];
+
+    const missing = previous.node.rules
       .filter((earlier) => !node.rules.some((rule) => descendsFrom(rule, earlier)))
       .map((rule) => rule.name);
-    const says = `${name} lacks no rule of ${raft[place].name}, except those in droppedOnPurpose`;
-    t.deepEqual(missing, droppedOnPurpose[name] ?? [], says);
+
+    const message = `${name} lacks no rule of ${previous.name}, except those in droppedOnPurpose`;
+    t.deepEqual(missing, droppedOnPurpose[name] ?? [], message);
   }
   t.end();
 });
 
-test('compat/revisions.ts lists every rule and condition that the release of revision 3 lacked', (t) => {
-  for (const [name, released] of Object.entries(filesOf('41a1adc4').storedJson('parts.json'))) {
+test("today's rules without the parts listed as newer than revision 3 are those of that release", (t) => {
+  // The release with this commit had revision 3.
+  const releasedPartsByChapter = filesOf('41a1adc4').storedJson('parts.json');
+
+  for (const [name, releasedParts] of Object.entries(releasedPartsByChapter)) {
     const chapter = chapters.find((each) => each.name === name);
-    const then = partsOf(partsSince(3, chapter).reduceRight(lacking, chapter.node)).map(partName);
-    const unlisted = then.filter((part) => !released.includes(part));
-    const lost = released.filter((part) => !then.includes(part));
+
+    const nodeWithoutNewerParts = partsSince(3, chapter).reduceRight(lacking, chapter.node);
+    const remainingParts = partsOf(nodeWithoutNewerParts).map(partName);
+
+    // An unlisted part belongs in compat/revisions.ts. A lost one was renamed or removed.
+    const unlisted = remainingParts.filter((part) => !releasedParts.includes(part));
+    const lost = releasedParts.filter((part) => !remainingParts.includes(part));
     t.deepEqual({ unlisted, lost }, { unlisted: [], lost: [] }, name);
   }
   t.end();
 });
 
-test('latestRulesRevision is that of the last addition or correction', (t) => {
-  const since = (revision) =>
-    chapters.flatMap((each) => [...partsSince(revision, each), ...correctedSince(revision, each)]);
-  t.notDeepEqual(since(latestRulesRevision - 1), []);
-  t.deepEqual(since(latestRulesRevision), []);
+test('latestRulesRevision is the last revision that added or corrected a rule', (t) => {
+  const listChangesAfter = (revision) =>
+    chapters.flatMap((chapter) => [
+      ...partsSince(revision, chapter),
+      ...correctedSince(revision, chapter),
+    ]);
+
+  t.notDeepEqual(listChangesAfter(latestRulesRevision - 1), [], 'it changed something');
+  t.deepEqual(listChangesAfter(latestRulesRevision), [], 'no later revision did');
   t.end();
 });
 
 test('a lesson shows each rule that its exercise asks for', (t) => {
   for (const chapter of gradedChapters) {
+    // A lesson shows rules with a marker such as <!-- rules: start-election, request-votes -->
     const markers = readPackageFile(lessonFile(chapter.name)).match(/<!-- rules: .*/g) ?? [];
-    const shown = markers.join(' ').split(/[ ,]+/);
-    const missing = listGaps(chapter)
-      .map(({ rule }) => rule.name)
-      .filter((name) => !shown.includes(name));
+    const wordsInMarkers = markers.join(' ').split(/[ ,]+/);
+    const askedFor = listGaps(chapter).map(({ rule }) => rule.name);
+
+    const missing = askedFor.filter((name) => !wordsInMarkers.includes(name));
+
     t.deepEqual(missing, [], chapter.name);
   }
   t.end();

@@ -1,53 +1,64 @@
-// Our leaders do what the book says of replies. Each test changes one thing in the recorded steps in which a leader gets one.
+// Only the leader of a reply's term may act on that reply. These tests take each step of the
+// recorded runs in which a leader gets a reply, change one thing in the reply or the leader, and
+// check that no rule for such replies fires anymore.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { computeStatesByStep } from '../../lib/trace/trace.ts';
 import { ownRuns } from '../support.ts';
 
-const repliesToLeaders = (chapter) =>
-  ownRuns(chapter).flatMap((trace) => {
+/** The replies of its own term that a leader gets in the chapter's runs, with its state before. */
+function collectRepliesToLeaders(chapter) {
+  return ownRuns(chapter).flatMap((trace) => {
     const states = computeStatesByStep(trace);
     return trace.steps.flatMap(({ step, node, event }) => {
-      const leader = states[step - 1][node];
+      const receiver = states[step - 1][node];
       const isReply = ['AppendEntriesReply', 'InstallSnapshotReply'].includes(event?.type);
-      return isReply && leader.role === 'leader' && event.term === leader.currentTerm
-        ? [{ leader, reply: event }]
-        : [];
+      const isForLeader =
+        isReply && receiver.role === 'leader' && event.term === receiver.currentTerm;
+      return isForLeader ? [{ leader: receiver, reply: event }] : [];
     });
   });
-
-/** The rules that listen to just this type of reply, and do something. */
-function actingOn(node, state, reply): string[] {
-  const fired = node
-    .explain(state, reply)
-    .filter((each) => each.fired && each.rule.on === reply.type);
-  return fired.map(({ rule }) => rule.name);
 }
 
-const withLogs = chapters.filter(({ name, beside }) => name >= '04' && !beside);
+/** The rules for just this type of reply that fire if a node in this state gets it. */
+function listFiringRules(node, state, reply): string[] {
+  return node
+    .explain(state, reply)
+    .filter(({ fired, rule }) => fired && rule.on === reply.type)
+    .map(({ rule }) => rule.name);
+}
+
+/** Logs begin in chapter 4. A chapter that is `beside` the others teaches another protocol. */
+const chaptersWithLogs = chapters.filter(({ name, beside }) => name >= '04' && !beside);
 
 test('a leader ignores a reply from an older term', (t) => {
-  for (const chapter of withLogs) {
-    const heeding = repliesToLeaders(chapter).flatMap(({ leader, reply }) =>
-      actingOn(chapter.node, leader, { ...reply, term: reply.term - 1 }),
+  for (const chapter of chaptersWithLogs) {
+    const firing = collectRepliesToLeaders(chapter).flatMap(({ leader, reply }) =>
+      listFiringRules(chapter.node, leader, { ...reply, term: reply.term - 1 }),
     );
-    // That rule's only action is to ignore the reply.
-    const others = heeding.filter((rule) => rule !== 'skip-old-acknowledgment');
-    t.deepEqual([...new Set(others)], [], chapter.name);
+
+    // skip-old-acknowledgment may fire, because its only action is to ignore the reply.
+    const acting = firing.filter((rule) => rule !== 'skip-old-acknowledgment');
+    t.deepEqual([...new Set(acting)], [], chapter.name);
   }
   t.end();
 });
 
-// Before chapter 6, a leader keeps its role for its whole term, so a reply from the current term implies that role.
 test('a former leader ignores a reply, even if it still has its nextIndex and matchIndex', (t) => {
-  for (const chapter of withLogs.filter(({ name }) => name >= '06')) {
-    const replies = repliesToLeaders(chapter);
-    const heeding = replies.flatMap(({ leader, reply }) =>
-      actingOn(chapter.node, { ...leader, role: 'follower' }, reply),
+  // Before chapter 6, a leader keeps its role for its whole term, so this case can't arise.
+  for (const chapter of chaptersWithLogs.filter(({ name }) => name >= '06')) {
+    const replies = collectRepliesToLeaders(chapter);
+
+    const firingAsLeader = replies.flatMap(({ leader, reply }) =>
+      listFiringRules(chapter.node, leader, reply),
     );
-    t.ok(replies.some(({ leader, reply }) => actingOn(chapter.node, leader, reply).length > 0));
-    t.deepEqual([...new Set(heeding)], [], chapter.name);
+    const firingAsFollower = replies.flatMap(({ leader, reply }) =>
+      listFiringRules(chapter.node, { ...leader, role: 'follower' }, reply),
+    );
+
+    t.ok(firingAsLeader.length > 0, `${chapter.name}: a leader does act on these replies`);
+    t.deepEqual([...new Set(firingAsFollower)], [], chapter.name);
   }
   t.end();
 });

@@ -1,4 +1,6 @@
-// A player who does exactly what a challenge's hints say wins it.
+// A challenge is a game in which the player is the network, and makes moves such as `timeout A` or
+// `talk A B` (those nodes exchange messages until they are quiet). A player who does exactly what
+// its hints say must win.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
@@ -7,7 +9,10 @@ import { listChallengeHints } from '../../lib/chapter/game/hints.ts';
 
 const roundTripWithC = 'deliver AppendEntries A C, deliver AppendEntriesReply C A';
 
-/** The moves that the hints spell out, for the challenges where a looser reading is a dead end. */
+/**
+ * By challenge, the moves that its hints spell out, for those where a looser reading is a dead end.
+ * They are copied by hand from the hints in chapters/<name>/scenarios/, and must change with them.
+ */
 const literalReadings = {
   'expired-vote':
     'timeout A, deliver RequestVote A B, timeout A, deliver RequestVoteReply B A, timeout B, talk B C',
@@ -32,27 +37,33 @@ const literalReadings = {
     'ask A x=4, deliver AppendEntriesReply B A, heartbeat A, talk A C, timeout C, talk B C',
 };
 
-const all = chapters.flatMap((chapter) =>
-  (chapter.challenges ?? []).map((challenge) => ({ chapter, challenge })),
-);
+function findChallenge(name) {
+  for (const chapter of chapters) {
+    const challenge = chapter.challenges?.find((each) => each.name === name);
+    if (challenge) return { chapter, challenge };
+  }
+  throw new Error(`there is no challenge ${name}`);
+}
 
 test('the moves that the hints spell out win, and each of them is possible', (t) => {
   for (const [name, reading] of Object.entries(literalReadings)) {
-    const { chapter, challenge } = all.find((each) => each.challenge.name === name);
+    const { chapter, challenge } = findChallenge(name);
 
     const { wonAt, moves } = playAttempt(chapter, challenge, reading.split(', '));
 
     t.notEqual(wonAt, undefined, `${name} is won`);
     const impossible = moves.filter(({ isPossible }) => !isPossible).map((move) => move.name);
-    t.deepEqual(impossible, [], name);
+    t.deepEqual(impossible, [], `${name} has no impossible move`);
   }
   t.end();
 });
 
 test('a hint that names several steps stays until the player has taken the last one', (t) => {
-  const { chapter, challenge } = all.find((each) => each.challenge.name === 'counted-twice');
+  const { chapter, challenge } = findChallenge('counted-twice');
+  // The hint begins with "Let C win with D and E", which is all that these moves do.
+  const movesSoFar = ['timeout C', 'talk C D E'];
 
-  const hints = listChallengeHints(chapter, challenge, ['timeout C', 'talk C D E']);
+  const hints = listChallengeHints(chapter, challenge, movesSoFar);
 
   t.match(hints.join('\n'), /Let A time out, copy its request to B/);
   t.end();

@@ -1,6 +1,8 @@
-// What a solution needs is imported in its exercise, and described there in words that a student knows.
+// An exercise ends with a list of the functions and fields that its solution needs. Each entry has
+// a signature, such as `majority(me): number`, and a sentence (`says`). These tests check that the
+// student can understand and use each entry, and that the list doesn't give away an answer.
 
-import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { gradedChapters } from '../../chapters/chapters.ts';
 import { listExerciseApiEntries } from '../../apps/grader/exercises/exercise-api.ts';
 import { listDeclaredNames, parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
 import { readPackageFile } from '../../lib/root.ts';
@@ -8,57 +10,97 @@ import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
 
+const readExercise = (chapter) => readPackageFile(exerciseFile(chapter));
+
+const typesThatStudentsKnow = [
+  'NodeId',
+  'Entry',
+  'Log',
+  'Configuration',
+  'Snapshot',
+  'Readonly',
+  'Record',
+];
+
+function hasOnlyKnownTypes(signature) {
+  const withoutStrings = signature.replace(/'[^']*'/g, '');
+  // Capitalized names, and what the compiler prints for lack of a name: `any`, `__`, or `...`.
+  const types = withoutStrings.match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];
+  return types.every((type) => typesThatStudentsKnow.includes(type));
+}
+
+/** True if the entry is in the exercise's final list, or its sentence is in a doc comment. */
+function isDescribedIn(exercise, { signature, says }) {
+  const withUnwrappedDocComments = exercise.replace(/\n +\* /g, ' ');
+  return exercise.includes(`//   ${signature}\n`) || withUnwrappedDocComments.includes(says);
+}
+
+/** The words of the exercise's imports, and the names that it declares. */
+function listNamesInScope(exercise) {
+  const imports = exercise.match(/^import [^;]*;$/gm);
+  const { statements } = parseTypeScript({ file: 'exercise.ts', text: exercise });
+  return [...imports.join(' ').split(/\W+/), ...statements.flatMap(listDeclaredNames)];
+}
+
+function isCallable(signature, namesInScope) {
+  // `chapter3` in `chapter3.majority(me)`, or `isUpToDate` in `isUpToDate(candidate, log)`. Other
+  // entries, such as `me.role`, belong to a parameter, and need no import.
+  const neededName = /^(chapter\d+(?=\.)|\w+(?=\())/.exec(signature)?.[1];
+  return neededName === undefined || namesInScope.includes(neededName);
+}
+
 longTest(
-  'each thing that a gap needs has a signature without our inner types, a sentence, and an import',
+  'each entry has familiar types and a full sentence, and the exercise shows and imports it',
   (t) => {
-    for (const chapter of chapters) {
-      const [needs, text] = [
-        listExerciseApiEntries(chapter),
-        readPackageFile(exerciseFile(chapter)),
-      ];
-      const { statements } = parseTypeScript({ file: 'exercise.ts', text });
-      const imported = text
-        .match(/^import [^;]*;$/gm)
-        .join(' ')
-        .split(/\W+/);
-      const prose = text.replace(/\n +\* /g, ' ');
-      const inScope = [...imported, ...statements.flatMap(listDeclaredNames)];
-      const faults = needs.filter(({ signature, says }) => {
-        const types =
-          signature.replace(/'[^']*'/g, '').match(/\b[A-Z]\w*|\bany\b|__|\.\.\./g) ?? [];
-        const [, called] = /^(chapter\d+(?=\.)|\w+(?=\())/.exec(signature) ?? [];
-        return (
-          types.some(
-            (type) => !/^(NodeId|Entry|Log|Configuration|Snapshot|Readonly|Record)$/.test(type),
-          ) ||
-          !says.endsWith('.') ||
-          !(text.includes(`//   ${signature}\n`) || prose.includes(says)) ||
-          (called !== undefined && !inScope.includes(called))
-        );
-      });
+    for (const chapter of gradedChapters) {
+      const exercise = readExercise(chapter);
+      const namesInScope = listNamesInScope(exercise);
+
+      const faults = [];
+      for (const entry of listExerciseApiEntries(chapter)) {
+        const { signature, says } = entry;
+        if (!hasOnlyKnownTypes(signature)) faults.push(`${signature} has an internal type`);
+        if (!says.endsWith('.')) faults.push(`${signature} has no full sentence`);
+        if (!isDescribedIn(exercise, entry)) faults.push(`${signature} is not in the exercise`);
+        if (!isCallable(signature, namesInScope)) faults.push(`${signature} is not imported`);
+      }
+
       t.deepEqual(faults, [], chapter.name);
     }
     t.end();
   },
 );
 
-longTest('the list has each thing once, and no function that is the answer', (t) => {
-  const signatures = listExerciseApiEntries(chapterNamed('03-voting')).map(
-    ({ signature }) => signature,
-  );
+const listSignatures = (chapter) =>
+  listExerciseApiEntries(chapter).map(({ signature }) => signature);
+
+longTest("chapter 3's list has the fields of the state and of the messages, each once", (t) => {
+  const signatures = listSignatures(chapterNamed('03-voting'));
+
   t.deepEqual(signatures, [...new Set(signatures)]);
+  // The line "me.currentTerm: number", and further down the line "reply.term: number".
   t.match(signatures.join('\n'), /^me\.currentTerm: number$[^]*^reply\.term: number$/m);
-  const listOf = (name: string) =>
-    listExerciseApiEntries(chapterNamed(name)).map(({ signature }) => signature);
-  const offers = (name: string) =>
-    readPackageFile(exerciseFile(chapterNamed(name))).includes('//   isUpToDate(');
-  t.notOk(offers('04-replication'), 'the student writes it here');
-  t.ok(offers('07-prevote'), 'and may call it later');
-  const bare = chapters.flatMap(({ name }) => listOf(name));
-  t.deepEqual(
-    bare.filter((each) => /^(entries|prevLogIndex):/.test(each)),
-    [],
-    'a field that we destructure comes with its owner',
-  );
   t.end();
 });
+
+longTest('isUpToDate is not listed in the exercise that asks for it, but in a later one', (t) => {
+  const listsIsUpToDate = (name) => readExercise(chapterNamed(name)).includes('//   isUpToDate(');
+
+  t.notOk(listsIsUpToDate('04-replication'), 'the student writes it in chapter 4');
+  t.ok(listsIsUpToDate('07-prevote'), 'the student may call it in chapter 7');
+  t.end();
+});
+
+longTest(
+  'a field that our solution destructures is listed with its owner, as in append.entries',
+  (t) => {
+    const signatures = gradedChapters.flatMap(listSignatures);
+
+    const withoutOwner = signatures.filter((signature) =>
+      /^(entries|prevLogIndex):/.test(signature),
+    );
+
+    t.deepEqual(withoutOwner, []);
+    t.end();
+  },
+);

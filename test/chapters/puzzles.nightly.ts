@@ -1,11 +1,12 @@
-// The mistake in a bug.ts costs points until it is found.
+// Each chapter has a bug.ts: a few of its rules, with one planted mistake for the student to find.
+// The grader must fail that file, blame one of those rules, and pass it once the mistake is fixed.
 
 import '../../bin/refresh.js';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { gradedChapters } from '../../chapters/chapters.ts';
 import { plantedBugs } from '../../chapters/teaching/exercises/planted-bugs.ts';
 import { loadCourse } from '../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../apps/grader/grade.ts';
@@ -26,8 +27,8 @@ test.onFinish(() => {
   void workers.stop();
 });
 
-/** Grades a text as `watch --bug` does. */
-async function outcomeOf(chapter: Chapter, text: string) {
+/** Grades the text of a bug.ts as `watch --bug` does. */
+async function gradeBugFile(chapter: Chapter, text: string) {
   const file = join(folder, 'node.ts');
   writeFileSync(file, text);
   const submission = allowReferenceRuleImports(
@@ -36,24 +37,38 @@ async function outcomeOf(chapter: Chapter, text: string) {
   const course = await loadCourse(undefined, [chapter]);
   const runs = { folder: join(folder, 'runs') };
   const options = { course, workers, seed: 1, runs, skipsSandbox: true, skipTypes: true };
+
   const { tests } = await gradeSubmission(submission, options);
+
   return {
     passes: tests.every(isPassed),
-    blamed: tests.find(({ finding }) => finding)?.finding?.rule,
+    blamedRule: tests.find(({ finding }) => finding)?.finding?.rule ?? '',
   };
 }
 
-const camelCase = (name: string) =>
+/** `start-election` becomes `startElection`. */
+const toCamelCase = (name: string) =>
   name.replace(/-(\w)/g, (_, first: string) => first.toUpperCase());
 
-for (const chapter of chapters) {
-  test(`the bug of ${chapter.name} fails in one of the rules that it shows, and passes once it is fixed`, async (t) => {
+for (const chapter of gradedChapters) {
+  test(`the bug.ts of ${chapter.name} fails in one of its rules, and passes once it is fixed`, async (t) => {
+    // `rules` are the identifiers of the file's rules. It has the code `wrong` in place of `right`.
     const { rules = [], right = '', wrong = '' } = plantedBugs[chapter.name] ?? {};
     const text = readPackageFile(bugFile(chapter));
-    const { passes, blamed = '' } = await outcomeOf(chapter, text);
-    t.notOk(passes);
-    t.ok(rules.includes(camelCase(blamed)), `the verdict blames ${blamed}`);
-    t.equal(text.split(wrong).length, 2, 'there is one place to fix');
-    t.ok((await outcomeOf(chapter, text.replace(wrong, right))).passes);
+
+    const withBug = await gradeBugFile(chapter, text);
+    const fixed = await gradeBugFile(chapter, text.replace(wrong, right));
+
+    t.notOk(withBug.passes, 'the file with the bug fails');
+    t.ok(
+      rules.includes(toCamelCase(withBug.blamedRule)),
+      `the grader blames ${withBug.blamedRule}`,
+    );
+    t.equal(
+      text.split(wrong).length,
+      2,
+      'the wrong code occurs once, so it splits the file in two',
+    );
+    t.ok(fixed.passes, 'the fixed file passes');
   });
 }

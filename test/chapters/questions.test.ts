@@ -1,4 +1,6 @@
-// The questions of the runs with a page: no habit of guessing answers most of them.
+// The scenarios (scripted runs) of the lessons pause for multiple-choice questions. These tests
+// check that no habit of guessing answers most of them, and that the feedback fits. In a question's
+// `choices`, the right one comes first; the reader sees them sorted.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
@@ -10,64 +12,82 @@ import {
 import { Run } from '../../lib/cluster/run.ts';
 import { resolveChapterNode } from '../../lib/chapter/scenario.ts';
 
-const runs = chapters.flatMap((chapter) =>
-  chapter.scenarios.map((scenario) => {
-    const run = new Run(resolveChapterNode(chapter, scenario), scenario);
-    const asked: { answer: string; choices: readonly string[] }[] = [];
-    run.listen(({ question, choices = [] }) => question && asked.push({ ...question, choices }));
-    scenario.script(run);
-    return { scenario, asked };
-  }),
-);
-const questions = runs.flatMap(({ asked }) => asked);
-
-/** The share of questions in which a guess is right, among those that offer it. */
-function successOf(guess: (shown: string[]) => string | undefined): number {
-  const offered = questions.filter(
-    ({ choices }) => guess(sortChoicesForDisplay(choices)) !== undefined,
-  );
-  const right = offered.filter(
-    ({ choices }) => guess(sortChoicesForDisplay(choices)) === choices[0],
-  );
-  return right.length / offered.length;
+/** Plays a scenario, and returns its questions with their choices. */
+function collectQuestions(chapter, scenario) {
+  const run = new Run(resolveChapterNode(chapter, scenario), scenario);
+  const asked = [];
+  run.listen(({ question, choices = [] }) => {
+    if (question) asked.push({ ...question, choices });
+  });
+  scenario.script(run);
+  return asked;
 }
 
-const always = (choice: string) => (shown: string[]) => shown.find((each) => each === choice);
+const runs = chapters.flatMap((chapter) =>
+  chapter.scenarios.map((scenario) => ({ scenario, asked: collectQuestions(chapter, scenario) })),
+);
+const allQuestions = runs.flatMap(({ asked }) => asked);
 
-test('always choosing the same place, the same node, or the longest choice is wrong most of the time', (t) => {
-  for (const place of [0, 1, 2, -1])
-    t.ok(successOf((shown) => shown.at(place)) < 0.5, `place ${place}`);
-  for (const choice of ['A', 'B', 'C', noNode]) t.ok(successOf(always(choice)) < 0.5, choice);
-  t.ok(successOf((shown) => shown.sort((one, other) => other.length - one.length)[0]) < 0.5);
+/**
+ * How often a habit picks the right choice, from 0 to 1. A habit gets the choices as they are
+ * shown. Questions for which it returns undefined don't count.
+ */
+function successRateOf(habit) {
+  const guesses = allQuestions
+    .map(({ choices }) => ({ guess: habit(sortChoicesForDisplay(choices)), right: choices[0] }))
+    .filter(({ guess }) => guess !== undefined);
+  return guesses.filter(({ guess, right }) => guess === right).length / guesses.length;
+}
+
+const pickPosition = (position) => (shown) => shown.at(position);
+const pickIfOffered = (choice) => (shown) => shown.find((each) => each === choice);
+const pickLongest = (shown) => shown.sort((one, other) => other.length - one.length)[0];
+
+test('always choosing the same position, the same node, or the longest choice is mostly wrong', (t) => {
+  // Position -1 is the last one.
+  for (const position of [0, 1, 2, -1]) {
+    t.ok(successRateOf(pickPosition(position)) < 0.5, `position ${position}`);
+  }
+  for (const choice of ['A', 'B', 'C', noNode]) {
+    t.ok(successRateOf(pickIfOffered(choice)) < 0.5, choice);
+  }
+  t.ok(successRateOf(pickLongest) < 0.5, 'the longest choice');
   t.end();
 });
 
-test('each reason of a run is given for a wrong choice of its own question', (t) => {
+// For each question of a scenario, `whyNot` may map wrong choices to the reasons against them.
+test("each reason in a scenario's whyNot is shown for a wrong choice of its own question", (t) => {
   for (const { scenario, asked } of runs) {
-    const steps = asked.flatMap((question) => [{}, { question }]);
-    const given = asked.flatMap(({ choices }, place) =>
-      choices
-        .slice(1)
-        .flatMap(
-          (choice) =>
-            findReasonAgainstChoice(choice, steps.slice(0, 2 * place + 2), scenario.whyNot) ?? [],
-        ),
-    );
-    if (scenario.whyNot)
-      t.deepEqual(given.sort(), scenario.whyNot.flatMap(Object.values).sort(), scenario.name);
+    if (!scenario.whyNot) continue;
+
+    const shownReasons = [];
+    const stepsSoFar = [];
+    for (const question of asked) {
+      // A step without a question comes between, as in a real run.
+      stepsSoFar.push({}, { question });
+      for (const wrongChoice of question.choices.slice(1)) {
+        const reason = findReasonAgainstChoice(wrongChoice, stepsSoFar, scenario.whyNot);
+        if (reason !== undefined) shownReasons.push(reason);
+      }
+    }
+
+    const writtenReasons = scenario.whyNot.flatMap(Object.values);
+    t.deepEqual(shownReasons.sort(), writtenReasons.sort(), scenario.name);
   }
   t.end();
 });
 
-test('yes and no are right about equally often', (t) => {
-  t.ok(Math.abs(successOf(always('No')) - 0.5) <= 0.1);
+test('"No" is the right choice in 40 to 60 percent of the questions that offer it', (t) => {
+  const rate = successRateOf(pickIfOffered('No'));
+
+  t.ok(Math.abs(rate - 0.5) <= 0.1, `the rate is ${rate}`);
   t.end();
 });
 
 test('no answer begins with a bare yes or no, which would clash with "Right" or "Not quite"', (t) => {
-  t.deepEqual(
-    questions.filter(({ answer }) => /^(Yes|No)[.,]/.test(answer)),
-    [],
-  );
+  // Such as "Yes, …" or "No. …", but not "No node …".
+  const clashing = allQuestions.filter(({ answer }) => /^(Yes|No)[.,]/.test(answer));
+
+  t.deepEqual(clashing, []);
   t.end();
 });

@@ -1,4 +1,6 @@
-// The runs of every chapter: they keep what they promise, and together they exercise every rule.
+// Properties that the runs of all chapters must have. A scenario is the script of a run, and a
+// trace is its recording. A "shown" run has a page for readers, and its trace is stored in traces/.
+// The other runs exist only for tests.
 
 import { readdirSync } from 'node:fs';
 import test from 'tape';
@@ -16,133 +18,158 @@ import { formatTrace } from '../../lib/trace/format.ts';
 import { ownRuns, runsOf, shownRuns } from '../support.ts';
 import { longTest } from '../tiers.ts';
 
-test('every chapter has the tests that replay its stored traces, and no other folder of traces looks like a chapter', (t) => {
-  const names = chapters.map(({ name }) => name);
-  for (const name of names)
-    t.ok(
-      readPackageFile(`test/chapters/${name}/chapter.test.ts`).includes(`testChapter('${name}')`),
-      name,
-    );
-  t.deepEqual(
-    readdirSync(`${packageRoot}/traces`).filter((name) => /^\d/.test(name)),
-    names,
-  );
+const chapterNames = chapters.map(({ name }) => name);
+
+test('every chapter has a chapter.test.ts that replays its stored traces', (t) => {
+  for (const name of chapterNames) {
+    const source = readPackageFile(`test/chapters/${name}/chapter.test.ts`);
+
+    t.ok(source.includes(`testChapter('${name}')`), name);
+  }
+  t.end();
+});
+
+test('the numbered folders in traces/ are exactly the chapters', (t) => {
+  const numberedFolders = readdirSync(`${packageRoot}/traces`).filter((name) => /^\d/.test(name));
+
+  t.deepEqual(numberedFolders, chapterNames);
   t.end();
 });
 
 longTest('a run that only the tests need can be stored and replayed, too', (t) => {
   for (const { chapter, scenario, trace } of chapters.flatMap(runsOf)) {
-    if (chapter.scenarios.includes(scenario)) continue;
+    const isShown = chapter.scenarios.includes(scenario);
+    if (isShown) continue;
+
+    // This throws if the text of the trace could not be read back.
     formatTrace(trace, scenario.name);
-    t.equal(
-      findMismatchStep(trace, resolveChapterNode(chapter, scenario)),
-      undefined,
-      scenario.name,
-    );
+    const mismatch = findMismatchStep(trace, resolveChapterNode(chapter, scenario));
+
+    t.equal(mismatch, undefined, scenario.name);
   }
   t.end();
 });
 
-test('everything that a run wants to tell happens in it', (t) => {
+test("every note and answer in a scenario's script comes true in its run", (t) => {
   for (const chapter of chapters) {
-    for (const scenario of listAllScenarios(chapter))
-      t.deepEqual(
-        recordScenario(chapter, scenario).run.untold,
-        [],
-        `${chapter.name}/${scenario.name}`,
-      );
+    for (const scenario of listAllScenarios(chapter)) {
+      const { run } = recordScenario(chapter, scenario);
+
+      // `untold` has the notes whose states were never reached, and the wrongly answered questions.
+      t.deepEqual(run.untold, [], `${chapter.name}/${scenario.name}`);
+    }
   }
   t.end();
 });
 
-test('every question of a run with a page has at least two choices, and no choice twice', (t) => {
+test('every question of a shown run has at least two choices, and no choice twice', (t) => {
   for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
+    // A trace doesn't store the choices, so this plays the script again.
     const run = new Run(resolveChapterNode(chapter, scenario), scenario);
-    const lacking: string[] = [];
+    const badQuestions = [];
     run.listen(({ question, choices = [] }) => {
-      if (!question) return;
-      if (choices.length < 2 || new Set(choices).size < choices.length) lacking.push(question.asks);
+      const hasDuplicate = new Set(choices).size < choices.length;
+      if (question && (choices.length < 2 || hasDuplicate)) badQuestions.push(question.asks);
     });
+
     scenario.script(run);
-    t.deepEqual(lacking, [], `${chapter.name}/${scenario.name}`);
+
+    t.deepEqual(badQuestions, [], `${chapter.name}/${scenario.name}`);
   }
   t.end();
 });
 
+// A turning point is a step at which a sentence says why that moment matters.
 test('turning points are in order, one is the main one, and the first comes before any question', (t) => {
   for (const { chapter, scenario, trace } of chapters.flatMap(shownRuns)) {
-    const { header, steps } = trace;
-    const { turningPoints: points = [] } = header;
-    if (points.length === 0) continue;
+    const { turningPoints = [] } = trace.header;
+    if (turningPoints.length === 0) continue;
+
+    const pointSteps = turningPoints.map(({ step }) => step);
+    const sortedSteps = [...new Set(pointSteps)].sort((one, other) => one - other);
+    const mainPoints = turningPoints.filter(({ main }) => main);
+    const firstQuestionStep = trace.steps.find(({ question }) => question)?.step ?? Infinity;
+
     const name = `${chapter.name}/${scenario.name}`;
-    const at = points.map(({ step }) => step);
-    const inOrder = [...new Set(at)].sort((one, other) => one - other);
-    const asked = steps.find(({ question }) => question)?.step ?? Infinity;
-    t.deepEqual(at, inOrder, `${name} has them in order, and no two at a step`);
-    t.equal(points.filter(({ main }) => main).length, 1, `${name} has one main point`);
-    t.ok(at[0] < asked, `${name} opens before its first question`);
+    t.deepEqual(pointSteps, sortedSteps, `${name} has them in order, and no two at a step`);
+    t.equal(mainPoints.length, 1, `${name} has one main point`);
+    t.ok(pointSteps[0] < firstQuestionStep, `${name} has a point before its first question`);
   }
   t.end();
 });
 
-/** Their leader talks to one follower at a time, and says so. */
-const oneAtATime = ['figure-7', 'figure-7-one-by-one'];
+const runsWithLateTimers = [
+  // Their leader talks to one follower at a time, and they say so.
+  'figure-7',
+  'figure-7-one-by-one',
+  // Late heartbeats are what this run is about.
+  'slow-leader',
+];
 
-/** Late heartbeats are what this run is about. */
-const stalledLeader = 'slow-leader';
+/** A script decides when each timer fires, so it could keep one waiting implausibly long. */
+const toleratedDelayMs = {
+  heartbeat: 100,
+  // The node could have drawn the longest timeout instead of the shortest. The 50 ms are slack.
+  election: electionTimeoutRangeMs.high - electionTimeoutRangeMs.low + 50,
+};
 
-test('in every run with a page, leaders send their heartbeats, and nobody waits much longer than a timeout', (t) => {
-  const latest = {
-    heartbeat: 100,
-    election: electionTimeoutRangeMs.high - electionTimeoutRangeMs.low + 50,
-  };
+test("in a shown run, no leader's heartbeat and no other node's election timeout is long overdue", (t) => {
   for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
-    if (oneAtATime.includes(scenario.name) || scenario.name === stalledLeader) continue;
+    if (runsWithLateTimers.includes(scenario.name)) continue;
     const run = new Run(resolveChapterNode(chapter, scenario), scenario);
     const { cluster } = run;
-    const late = new Set<string>();
+    const overdue = new Set();
     run.listen(() => {
       for (const node of cluster.nodes) {
-        const isLeader = cluster.stateOf(node).role === 'leader';
-        const timer = isLeader ? 'heartbeat' : 'election';
+        const timer = cluster.stateOf(node).role === 'leader' ? 'heartbeat' : 'election';
         const due = cluster.timerDue(node, timer) ?? Infinity;
-        if (cluster.now > due + latest[timer]) late.add(`${node}'s ${timer} timer`);
+        if (cluster.now > due + toleratedDelayMs[timer]) overdue.add(`${node}'s ${timer} timer`);
       }
     });
+
     scenario.script(run);
-    t.deepEqual([...late], [], `${chapter.name}/${scenario.name}`);
+
+    t.deepEqual([...overdue], [], `${chapter.name}/${scenario.name}`);
   }
   t.end();
 });
+
+/** The steps of all runs that use the chapter's own rules, rather than a variant of them. */
+const listSteps = (chapter) => ownRuns(chapter).flatMap(({ steps }) => steps);
 
 test('every rule fires in some run of its chapter', (t) => {
   for (const chapter of gradedChapters) {
-    const outcomes = ownRuns(chapter).flatMap(({ steps }) =>
-      steps.flatMap(({ fired = [] }) => fired),
-    );
-    const seen = new Set(
-      outcomes.flatMap(({ rule, refused }) => (refused === undefined ? rule : [])),
-    );
-    const missing = chapter.node.rules.filter(({ name }) => !seen.has(name));
-    t.deepEqual(missing, [], chapter.name);
+    // A step's `fired` also lists the rules that refused the event.
+    const firedRules = listSteps(chapter)
+      .flatMap(({ fired = [] }) => fired)
+      .filter(({ refused }) => refused === undefined)
+      .map(({ rule }) => rule);
+
+    const neverFired = chapter.node.rules.filter(({ name }) => !firedRules.includes(name));
+
+    t.deepEqual(neverFired, [], chapter.name);
   }
   t.end();
 });
 
-test('all messages of one type carry the same fields within a chapter', (t) => {
+test('within a chapter, all messages of one type have the same fields, in the same order', (t) => {
   for (const chapter of chapters) {
-    const shapes = new Map<string, string>();
-    for (const effect of ownRuns(chapter).flatMap(({ steps }) =>
-      steps.flatMap(({ effects = [] }) => effects),
-    )) {
-      if (effect.type !== 'send') continue;
-      const { type } = effect.message;
-      const fields = Object.keys(effect.message).join();
-      if (shapes.has(type) && shapes.get(type) !== fields)
-        t.fail(`${chapter.name}: ${type} has ${fields}`);
-      shapes.set(type, fields);
+    const messages = listSteps(chapter)
+      .flatMap(({ effects = [] }) => effects)
+      .filter(({ type }) => type === 'send')
+      .map(({ message }) => message);
+
+    const fieldsByType = new Map();
+    for (const message of messages) {
+      const fields = Object.keys(message).join();
+      const earlierFields = fieldsByType.get(message.type) ?? fields;
+      if (fields !== earlierFields) {
+        t.fail(`${chapter.name}: ${message.type} has ${fields}, but also ${earlierFields}`);
+      }
+      fieldsByType.set(message.type, fields);
     }
-    t.ok(shapes.size > 0, chapter.name);
+
+    t.ok(messages.length > 0, `the runs of ${chapter.name} have messages to compare`);
   }
   t.end();
 });
@@ -150,6 +177,7 @@ test('all messages of one type carry the same fields within a chapter', (t) => {
 test('the runs of a chapter have unique names', (t) => {
   for (const chapter of chapters) {
     const names = listAllScenarios(chapter).map(({ name }) => name);
+
     t.equal(new Set(names).size, names.length, chapter.name);
   }
   t.end();

@@ -1,11 +1,13 @@
-// A verdict quotes the checks and the goals of its chapter, so they can use only words that the student has met.
+// The grader explains a failure by quoting from the chapter's rubric: its checks (what must never
+// go wrong) and its goals (what must happen in time). So these may use only words that the student
+// has met by that chapter.
 
 import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { parseChapterNumber } from '../../lib/chapter/files.ts';
 
-/** By the chapter that introduces them. */
-const words = {
+/** Technical words, such as "committed" or "PreVote", by the chapter that introduces them. */
+const wordsByChapter = {
   4: /\b(entry|entries|commit\w*|state machine)\b/gi,
   5: /\bconflict(Term|Index)\b/g,
   6: /\b(check-?quorum|no-op)/gi,
@@ -22,14 +24,15 @@ test('no check or goal uses the words of a later chapter', (t) => {
       ...rubric.checks.flatMap(({ property, harm }) => [property.name, property.says, harm]),
       ...rubric.goals.flatMap(({ title, says }) => [title, says]),
     ];
-    const later = Object.entries(words).filter(
-      ([chapter]) => Number(chapter) > parseChapterNumber(name),
-    );
-    t.deepEqual(
-      texts.filter((text) => later.some(([, word]) => text.match(word))),
-      [],
-      name,
-    );
+    const laterWords = Object.entries(wordsByChapter)
+      .filter(([introducedIn]) => Number(introducedIn) > parseChapterNumber(name))
+      .map(([, pattern]) => pattern);
+    // From chapter 11 on, the student knows all of the words.
+    if (laterWords.length === 0) continue;
+
+    const tooEarly = texts.filter((text) => laterWords.some((pattern) => text.match(pattern)));
+
+    t.deepEqual(tooEarly, [], name);
   }
   t.end();
 });

@@ -1,19 +1,27 @@
-// The mutator edits all that a student writes, and leaves alone what the exercise supplies.
+// `mutateAnswer` makes the mutants of an answer to an exercise: copies with one small edit, each
+// named `<place>: <original code> → <edit>`. It must edit all that the student wrote, and leave
+// alone what the exercise supplies.
 
 import test from 'tape';
 import { mutateAnswer } from './mutate.ts';
 
+/** A file in which a student fills in one condition and one action. All the rest is supplied. */
 const ruleWith = (condition: string, action: string) => `
   const given = rule({ then(me) { me.term += 1; } });
   const vote = rule({
     when: { 'is up': (me) => me.isUp, 'may vote': (me) => ${condition} },
     then(me) { supplied(); ${action} },
   });`;
-const exercise = ruleWith("todo('vote')", "todo('vote');");
-const namesOf = (answer: string) => [...mutateAnswer(exercise, answer).keys()];
 
-test('a mutant deletes a statement, fixes a condition or an operand, shifts a comparison, or drops a 1', (t) => {
-  t.deepEqual(namesOf(ruleWith("a < b + 1 && role === 'leader'", 'if (c || d) send();')), [
+const exercise = ruleWith("todo('vote')", "todo('vote');");
+
+const listMutantNames = (answer: string) => [...mutateAnswer(exercise, answer).keys()];
+
+test('a mutant deletes a statement, makes a condition constant, shifts a comparison, or drops a 1', (t) => {
+  const answer = ruleWith("a < b + 1 && role === 'leader'", 'if (c || d) send();');
+
+  // An operand only gets the value that makes it drop out: true in an &&, and false in an ||.
+  t.deepEqual(listMutantNames(answer), [
     "vote.when: a < b + 1 && role === 'leader' → true",
     "vote.when: a < b + 1 && role === 'leader' → false",
     'vote.when: a < b + 1 → true',
@@ -29,9 +37,11 @@ test('a mutant deletes a statement, fixes a condition or an operand, shifts a co
   t.end();
 });
 
-test('a helper is mutated if the answer uses it', (t) => {
+test('a helper is mutated only if the answer uses it', (t) => {
   const helpers = 'const used = (a) => a - 1; const unused = (a) => a + 1;';
-  t.deepEqual(namesOf(helpers + ruleWith('used(me)', '')), [
+  const answer = helpers + ruleWith('used(me)', '');
+
+  t.deepEqual(listMutantNames(answer), [
     'vote.when: used(me) → true',
     'vote.when: used(me) → false',
     'used: a - 1 → a',
@@ -41,13 +51,16 @@ test('a helper is mutated if the answer uses it', (t) => {
 
 test('a statement that is written twice has a mutant for each place', (t) => {
   const mutants = mutateAnswer(exercise, ruleWith('a', 'send();write();send();'));
+
   t.equal(mutants.get('vote.then: send(); → deleted'), ruleWith('a', 'write();send();'));
   t.equal(mutants.get('vote.then: send(); → deleted (again)'), ruleWith('a', 'send();write();'));
   t.end();
 });
 
-test('a shifted comparison takes a missing value for 0', (t) => {
+// The compiler refuses `<` on a value that may be undefined, so a student would add `?? 0`, too.
+test('a mutant that shifts a comparison adds ?? 0 to both sides', (t) => {
   const mutants = mutateAnswer(exercise, ruleWith('termAt(i) !== term', ''));
+
   const shifted = ruleWith('(termAt(i) ?? 0) < (term ?? 0)', '');
   t.equal(mutants.get('vote.when: termAt(i) !== term → <'), shifted);
   t.end();
@@ -56,6 +69,8 @@ test('a shifted comparison takes a missing value for 0', (t) => {
 test('a supplied condition is left alone, even if the answer keeps it in a constant', (t) => {
   const answer = `const shared = { 'is up': (me) => me.isUp, 'may vote': (me) => a };
     const vote = rule({ when: shared });`;
-  t.deepEqual(namesOf(answer), ['vote.when: a → true', 'vote.when: a → false']);
+
+  // There is no mutant of 'is up'.
+  t.deepEqual(listMutantNames(answer), ['vote.when: a → true', 'vote.when: a → false']);
   t.end();
 });

@@ -1,4 +1,5 @@
-// Makes the mutants of an answer to an exercise: copies with one small edit to the code that the student wrote.
+// Makes the mutants of an answer to an exercise: copies with one small edit to the code that the
+// student wrote. Each kind of mutation is a function that lists its edits of one syntax node.
 
 import ts from 'typescript';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
@@ -8,12 +9,13 @@ import {
   parseTypeScript,
 } from '../../../lib/exercise/typescript-ast.ts';
 
-/** `code` replaces a node. `label` stands for it in the mutant's name. */
+/** `code` replaces a syntax node. `label` stands for it in the mutant's name. */
 interface Edit {
   readonly code: string;
   readonly label?: string;
 }
 
+/** For each comparison, the operators that a mutant has instead. */
 const shiftedComparisons: Readonly<Record<string, readonly string[]>> = {
   '<': ['<='],
   '<=': ['<'],
@@ -32,23 +34,38 @@ function deleteStatement(node: ts.Node): Edit[] {
   return canGo && ts.isBlock(node.parent) ? [{ code: '', label: 'deleted' }] : [];
 }
 
-function fixCondition(node: ts.Node): Edit[] {
+/** Replaces a condition with `true` and with `false`. */
+function makeConstant(node: ts.Node): Edit[] {
   const { parent } = node;
   if (!ts.isExpression(node)) return [];
-  // An operand only drops out, because `false && x` is the same as fixing the whole condition.
-  const around = operatorOf(parent);
-  if (around === '&&' || around === '||')
-    return operatorOf(node) === around ? [] : [{ code: String(around === '&&') }];
-  const isCondition =
-    ['&&', '||', ...Object.keys(shiftedComparisons)].includes(operatorOf(node)) ||
-    ts.isIfStatement(parent) ||
-    (ts.isConditionalExpression(parent) && parent.condition === node) ||
-    (ts.isArrowFunction(parent) &&
-      (ts.isPropertyAssignment(parent.parent) || parent.type?.getText() === 'boolean'));
+
+  // An operand only gets the value that makes it drop out. The other value, as in `false && x`,
+  // would be the same as making the whole condition constant.
+  const outerOperator = operatorOf(parent);
+  if (outerOperator === '&&' || outerOperator === '||') {
+    // In `a && b && c`, the parser's `a && b` is no operand of its own.
+    if (operatorOf(node) === outerOperator) return [];
+    return [{ code: outerOperator === '&&' ? 'true' : 'false' }];
+  }
+
+  const hasBooleanOperator = ['&&', '||', ...Object.keys(shiftedComparisons)].includes(
+    operatorOf(node),
+  );
+  const isTested =
+    ts.isIfStatement(parent) || (ts.isConditionalExpression(parent) && parent.condition === node);
+  // As in `'is up': (me) => me.isUp`, or in `(me): boolean => me.isUp`.
+  const isBodyOfPredicate =
+    ts.isArrowFunction(parent) &&
+    (ts.isPropertyAssignment(parent.parent) || parent.type?.getText() === 'boolean');
+  const isCondition = hasBooleanOperator || isTested || isBodyOfPredicate;
   return isCondition ? [{ code: 'true' }, { code: 'false' }] : [];
 }
 
-/** The compiler refuses `log.termAt(index) < term`, and a student's cure is `?? 0`. So the mutant has that, too. */
+/**
+ * Replaces a comparison's operator, unless it compares with a string, null, or undefined. The
+ * compiler refuses `log.termAt(index) < term`, and a student's cure is `?? 0`, so the mutant has
+ * that, too.
+ */
 function shiftComparison(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || ts.isStringLiteral(node.right)) return [];
   const [left, right] = [node.left.getText(), node.right.getText()];
@@ -59,12 +76,13 @@ function shiftComparison(node: ts.Node): Edit[] {
   }));
 }
 
+/** Turns `x + 1` and `x - 1` into `x`. */
 function dropOne(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || node.right.getText() !== '1') return [];
   return ['+', '-'].includes(operatorOf(node)) ? [{ code: node.left.getText() }] : [];
 }
 
-const mutations = [deleteStatement, fixCondition, shiftComparison, dropOne];
+const mutations = [deleteStatement, makeConstant, shiftComparison, dropOne];
 
 const isPartOfRule = (node: ts.Node): node is ts.ObjectLiteralElementLike =>
   ts.isObjectLiteralElementLike(node) &&
@@ -72,19 +90,22 @@ const isPartOfRule = (node: ts.Node): node is ts.ObjectLiteralElementLike =>
 
 const flatten = (node: ts.Node): ts.Node[] => [node, ...node.getChildren().flatMap(flatten)];
 
-/** A function, or a part of a rule, such as `grantVote.when`. */
+/** Names the function or the part of a rule that contains the node, such as `grantVote.when`. */
 function placeOf(node: ts.Node): string {
   const file = node.getSourceFile();
   const [name = ''] = listDeclaredNames(file.statements.find(({ end }) => end >= node.end)!);
   const part = ts.findAncestor(node, isPartOfRule);
   if (part) return `${name}.${part.name?.getText()}`;
-  // Where we write `when: refusedInTime`, the exercise has those conditions in the rule itself.
+
+  // Where our solution has `when: refusedInTime`, the exercise has those conditions in the rule
+  // itself. So such a constant is named after the place that uses it.
   const use = flatten(file).find(
     (each) => isPartOfRule(each) && each.getChildren().at(-1)?.getText() === name,
   );
   return use ? placeOf(use) : name;
 }
 
+/** Returns the whole file's text for each mutant of these declarations, by the mutant's name. */
 function mutateDeclarations(declarations: Iterable<ts.Statement>): Map<string, string> {
   const mutants = new Map<string, string>();
   for (const node of [...declarations].flatMap(flatten)) {
@@ -100,18 +121,25 @@ function mutateDeclarations(declarations: Iterable<ts.Statement>): Map<string, s
 
 const statementsOf = (text: string) => parseTypeScript({ file: 'exercise.ts', text }).statements;
 
+/** Like `mutateAnswer`, but edits all of a file. */
 export const mutateFile = (text: string) => mutateDeclarations(statementsOf(text));
 
 /** The text of each mutant, by a name such as `countVote.when: reply.voteGranted → true`. */
 export function mutateAnswer(exercise: string, answer: string): Map<string, string> {
-  const given = statementsOf(exercise);
-  const written = statementsOf(answer);
-  const asked = given.filter((each) => countTodos(each.getText()) > 0).flatMap(listDeclaredNames);
-  const answered = written
-    .filter((each) => listDeclaredNames(each).some((name) => asked.includes(name)))
-    .flatMap((each) => [each, ...listHelperStatements(each, written)]);
-  const mutants = mutateDeclarations(new Set(answered));
+  const blankStatements = statementsOf(exercise);
+  const answerStatements = statementsOf(answer);
+
+  const namesWithTodo = blankStatements
+    .filter((statement) => countTodos(statement.getText()) > 0)
+    .flatMap(listDeclaredNames);
+  const writtenByStudent = answerStatements
+    .filter((statement) =>
+      listDeclaredNames(statement).some((name) => namesWithTodo.includes(name)),
+    )
+    .flatMap((statement) => [statement, ...listHelperStatements(statement, answerStatements)]);
+  const mutants = mutateDeclarations(new Set(writtenByStudent));
+
   // An edit that also fits the blank exercise is to a line that we supply.
-  for (const name of mutateDeclarations(given).keys()) mutants.delete(name);
+  for (const name of mutateDeclarations(blankStatements).keys()) mutants.delete(name);
   return mutants;
 }

@@ -1,4 +1,6 @@
-// Mutates two correct answers to each exercise, and compares the mutants that are still solved with survivors.ts.
+// Mutation testing of the exercises' grading. A mutant is a correct answer with one small edit. If
+// the grader still calls it solved, it is a survivor, and survivors.ts must say why that is right.
+// A new survivor that is really wrong needs a new attack (a scripted test of one rule) instead.
 
 import test from 'tape';
 import { fillInExercise } from '../../../apps/grader/exercises/exercises.ts';
@@ -25,56 +27,69 @@ import { survivors } from './survivors.ts';
 
 const workers = createInProcessWorkers({ skipsSandbox: true });
 
-/** The stages of `watch`, with the workshop's seed. Types don't count, because a student would silence such an error and keep the mistake. */
+/**
+ * Goes through the stages of `watch`, with the seed of the browser's editor. Types don't count,
+ * because a student would silence such an error and keep the mistake.
+ */
 async function isSolved(chapter: Chapter, text: string): Promise<boolean> {
   const node = await loadExercise(chapter, text);
+
+  // First, the node must survive the attacks.
   const attacks = judgeAttacks(chapter, node, text);
-  if (attacks.some((each) => settleForSafeNode(each).loss)) return false;
+  if (attacks.some((outcome) => settleForSafeNode(outcome).loss)) return false;
+
+  // Then it must pass the chapter's graded runs.
   const tests = assessNode(assignmentNamed(chapter.name), node, 1, {
     attacks,
     stopsAtFailure: true,
   });
   if (!tests.unexplained().every(isPassed)) return false;
+
+  // Finally, some exercises are also tried as part of the next chapter.
   const check = nextChapterCheckFor(chapter);
   if (!check) return true;
   const exercises = new Map([
     [chapter, { submitted: buildSubmittedFromText(chapter, text), notes: [] }],
   ]);
   const submission = { title: chapter.name, chapters: [chapter], exercises };
-  return (await tryInNextChapter(check, submission, { workers })) === undefined;
+  const failure = await tryInNextChapter(check, submission, { workers });
+  return failure === undefined;
+}
+
+/** The answer of the chapter's simulated student, after repairing the mistake of every attack. */
+async function writeStudentAnswer(chapter: Chapter): Promise<string> {
+  const student = await studentOf(chapter);
+  const repairedCode = student(() => true);
+  return writeExercise(chapter, repairedCode);
 }
 
 for (const chapter of inThisPart(gradedChapters)) {
-  test(`${chapter.name}: a mutant of a correct answer is solved only if we know why`, async (t) => {
+  test(`${chapter.name}: the mutants that count as solved are those in survivors.ts`, async (t) => {
     const exercise = readPackageFile(exerciseFile(chapter));
-    const student = await studentOf(chapter);
-    const repairedCode = student(() => true);
-    const ours = fillInExercise(chapter, exercise).text;
-    const students = writeExercise(chapter, repairedCode);
-    for (const answer of [ours, students]) {
-      t.deepEqual(
-        findTypeMistakes(buildSubmittedFromText(chapter, answer)),
-        [],
-        'the answer has no type error',
-      );
+    // survivors.ts tells the mutants of the two answers apart by this prefix.
+    const answers = [
+      { prefix: '', answer: fillInExercise(chapter, exercise).text },
+      { prefix: 'student ', answer: await writeStudentAnswer(chapter) },
+    ];
+    for (const { answer } of answers) {
+      const typeErrors = findTypeMistakes(buildSubmittedFromText(chapter, answer));
+      t.deepEqual(typeErrors, [], 'the answer has no type error');
       t.ok(await isSolved(chapter, answer), 'the answer is solved without a mutation');
     }
 
     const solved: string[] = [];
     let played = 0;
-    for (const [prefix, answer] of [
-      ['', ours],
-      ['student ', students],
-    ]) {
+    for (const { prefix, answer } of answers) {
       for (const [name, text] of mutateAnswer(exercise, answer)) {
-        // A survivor plays every run, which is slow, so we don't find the same one twice.
+        // A survivor plays every run, which is slow. So the student's mutant is skipped if the same
+        // edit of our solution has survived.
         if (solved.includes(name)) continue;
         played += 1;
         if (await isSolved(chapter, text)) solved.push(prefix + name);
       }
     }
-    t.ok(solved.length < played, `${solved.length} of ${played} mutants are solved`);
 
+    t.ok(solved.length < played, `${solved.length} of ${played} mutants are solved`);
     const listed = Object.keys(survivors[chapter.name] ?? {});
     for (const name of solved) t.ok(listed.includes(name), `survivors.ts explains ${name}`);
     const stale = listed.filter((name) => !solved.includes(name));

@@ -1,6 +1,7 @@
-// The mutants that are still solved, and why. survivors.nightly.ts finds them again. The reasons are model-labelled.
-//
-// An equivalent mutant takes the same steps as the answer. A legal one differs in a way that Raft and the exercise allow.
+// A mutant is a correct answer to an exercise with one small edit. This file lists the survivors,
+// which the grader still accepts, and says why; survivors.nightly.ts checks that the list is exact.
+// An "equivalent" mutant takes the same steps as the answer, and a "legal" one differs in a way
+// that Raft and the exercise allow. The reasons were written by a language model.
 
 const newerTermAdopted =
   "Equivalent: adopt-newer-term runs first, so the reply's term is never greater.";
@@ -22,7 +23,10 @@ const timerKeepsRunning =
 const readsAnswered =
   'Equivalent: the latest round is confirmed, so answer-reads has left only the reads that wait for the next one.';
 
-/** By chapter and mutant. `student` marks a mutant of the answer in attacks/students/; the others are of our solution. */
+/**
+ * By chapter and mutant, whose name is `<place>: <original code> → <edit>`. The prefix `student`
+ * marks a mutant of the answer in attacks/students/. The others are mutants of our solution.
+ */
 export const survivors: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '02-terms': {
     "adoptNewerTerm.then: me.role === 'leader' → true":
