@@ -1,4 +1,6 @@
-// Follows the recipes of docs/autograders.md, except for the lines that install Node, Python, and Go.
+// Runs the code blocks of docs/autograders.md as a teacher would, except for the lines that install
+// Node, Python, and Go. They grade one flawed submission on Gradescope, Classroom 50, and GitHub
+// Actions, each imitated in a local folder. package.long.ts calls `followRecipes`.
 
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
@@ -21,124 +23,205 @@ import { forgetfulVoterSource } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';
 
-const blocks = (language: string) =>
+/** The contents of the manual's fenced code blocks in this language, in order. */
+const readCodeBlocks = (language: string) =>
   [...readPackageFile('docs/autograders.md').matchAll(/```(\w+)\n(.*?)```/gs)]
-    .filter(([, each]) => each === language)
+    .filter(([, blockLanguage]) => blockLanguage === language)
     .map(([, , text]) => text);
 
-const [setup, runAutograder, setupForGo, bundleScript, runBundleScript] = blocks('sh');
+const [setup, runAutograder, setupForGo, bundleScript, runBundleScript] = readCodeBlocks('sh');
+const [classroom50Autograder] = readCodeBlocks('python');
+const [githubWorkflow] = readCodeBlocks('yaml');
 
-const jsonAt = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
+/** What chapter 3, which all the recipes grade, is worth. */
+const maxPoints = 35;
 
-/** `bin` is the command of an installed package, and `home` a new folder without a space in its path. */
+const readJson = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
+
+/** Keeps the lines that name /autograder/. The others install things for the whole computer. */
+const withoutGlobalInstalls = (script: string) =>
+  script
+    .split('\n')
+    .filter((line) => line.includes('/autograder/'))
+    .join('\n');
+
+/** What the steps below share. */
+interface Platform {
+  /** Stands in for Gradescope's folder /autograder. */
+  readonly home: string;
+  /** The student's repository. */
+  readonly submission: string;
+  /** The teacher's course. */
+  readonly course: string;
+  /** Runs a script, and asserts its exit code, which is 0 by default. */
+  readonly sh: (cwd: string, script: string, expectedStatus?: number) => void;
+}
+
+/**
+ * Follows all recipes in turn, because each one uses the files that the earlier ones have made.
+ * `bin` is the command of an installed package, and `home` a new folder with no space in its path.
+ */
 export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.ProcessEnv): void {
-  const quick = { npm_config_prefer_offline: 'true', npm_config_audit: 'false' };
-  const sh = (cwd: string, script: string, status = 0) => {
-    const ran = spawnSync('bash', ['-c', script.replaceAll('/autograder/', `${home}/`)], {
-      cwd,
-      env: { ...env, ...quick, ...fromClassroom50 },
-      encoding: 'utf8',
-    });
-    t.equal(ran.status, status, `${script.split('\n').at(-1)} ${ran.stderr}`);
+  const fasterNpm = { npm_config_prefer_offline: 'true', npm_config_audit: 'false' };
+  const platform: Platform = {
+    home,
+    submission: join(home, 'submission'),
+    course: join(home, 'source/course'),
+    sh(cwd, script, expectedStatus = 0) {
+      const localScript = script.replaceAll('/autograder/', `${home}/`);
+      const { status, stderr } = spawnSync('bash', ['-c', localScript], {
+        cwd,
+        env: { ...env, ...fasterNpm, ...fromClassroom50 },
+        encoding: 'utf8',
+      });
+      t.equal(status, expectedStatus, `${script.split('\n').at(-1)} ${stderr}`);
+    },
   };
-  // Every other line installs something for the whole computer.
-  const local = (script: string) =>
-    script
-      .split('\n')
-      .filter((line) => line.includes('/autograder/'))
-      .join('\n');
-  const [submission, course] = [join(home, 'submission'), join(home, 'source/course')];
-  mkdirSync(join(home, 'results'), { recursive: true });
 
+  createSubmissionAndCourse(platform, bin);
+  const score = checkGradescope(t, platform);
+  checkClassroom50(t, platform, score);
+  checkGithubActions(t, platform);
+
+  // The last check is slow, because it compiles Go's standard library.
+  if (isNightly && spawnSync('go', ['version']).status === 0) checkGoOnGradescope(t, platform);
+}
+
+/** The student's node forgets whom it has voted for, so it earns only some of the points. */
+function createSubmissionAndCourse({ home, course, sh }: Platform, bin: string): void {
+  mkdirSync(join(home, 'results'), { recursive: true });
   sh(home, `node '${bin}' init project && node '${bin}' init my-course --course`);
-  writeFileSync(
-    join(home, 'project/chapters/03-voting/exercise.ts'),
-    forgetfulVoterSource
-      .replaceAll("'../../", "'raft-notebook/")
-      .replaceAll("'../", "'raft-notebook/chapters/"),
-  );
+
+  // A student's project imports from the package, not by relative paths.
+  const exercise = forgetfulVoterSource
+    .replaceAll("'../../", "'raft-notebook/")
+    .replaceAll("'../", "'raft-notebook/chapters/");
+  writeFileSync(join(home, 'project/chapters/03-voting/exercise.ts'), exercise);
   const commit = 'git add . && git -c user.name=Ada -c user.email=ada@example.com commit -qm Vote';
   sh(join(home, 'project'), `npm install --package-lock-only && git init -q && ${commit}`);
+
+  // The platform gets only copies, which must work without the originals.
   sh(home, 'git clone -q project submission');
   cpSync(join(home, 'my-course'), course, { recursive: true });
   for (const folder of ['project', 'my-course']) rmSync(join(home, folder), { recursive: true });
-
-  sh(home, local(setup));
-  sh(home, runAutograder);
-  const { score } = jsonAt(home, 'results/results.json');
-  t.ok(score > 0 && score < 35, 'Gradescope gets partial points');
-
-  const onClassroom50 = (assignment: string) => {
-    writeFileSync(join(assignment, 'autograder.py'), blocks('python')[0]);
-    sh(submission, `python3 '${assignment}/autograder.py'`);
-    const feedback = readFileSync(join(submission, 'release-body.md'), 'utf8');
-    // Only the gradebook of a class tells of a copy.
-    const gradeClass = `grade '${home}/class' --all --chapter 1 --course . --skip-types --out graded`;
-    sh(join(assignment, 'course'), `node_modules/.bin/raft-notebook ${gradeClass}`);
-    const gradebook = readFileSync(join(assignment, 'course/graded/summary.csv'), 'utf8');
-    return { ...jsonAt(submission, 'result.json'), datetime: undefined, feedback, gradebook };
-  };
-  cpSync(join(packageRoot, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
-  const result = onClassroom50(bundleCourse(t, sh, course));
-  t.deepEqual([result.score, result['max-score'], result.owner], [Math.round(score), 35, 'ada']);
-  t.match(result.feedback, /votedFor[^]* of 35 points/);
-  t.match(result.gradebook, /bob\.ts is a copy of .* traces\/01-roles\/raft\.ts/);
-  t.deepEqual(result, onClassroom50(join(home, 'source')), 'the full package grades the same');
-
-  const [{ steps }] = Object.values(parse(blocks('yaml')[0]).jobs);
-  sh(submission, steps.flatMap(({ run }) => run ?? []).join(' && '), 1);
-  t.match(readFileSync(join(submission, steps.at(-1).with.report_paths), 'utf8'), /<failure/);
-
-  // This compiles Go's standard library.
-  if (!isNightly || spawnSync('go', ['version']).status !== 0) return;
-  sh(home, local(setupForGo));
-  const cached = () => readdirSync(join(home, 'go-cache'), { recursive: true }).length;
-  const before = cached();
-  // It elects a leader. Then it lacks a field, which is quick to find.
-  const program = readPackageFile('test/cases/capstone/correct.go').replaceAll(
-    'commitIndex',
-    'committed',
-  );
-  writeFileSync(join(submission, 'capstone/raft.go'), program);
-  sh(home, runAutograder.replace('--chapter 3', '--chapter capstone --allow-unsandboxed'));
-  t.ok(jsonAt(home, 'results/results.json').score > 0, 'a Go capstone gets points');
-  const added = cached() - before;
-  t.ok(
-    added > 0 && added < 20,
-    `the grader builds only the program, in that cache: ${added} files`,
-  );
 }
 
-/** Makes the bundle from an installed course, and passes it on as Classroom 50 does. Returns the folder in which the runner has it. */
-function bundleCourse(t: Test, sh: (cwd: string, script: string) => void, course: string): string {
-  const ownFiles = () =>
+/** Returns the submission's score. */
+function checkGradescope(t: Test, { home, sh }: Platform): number {
+  sh(home, withoutGlobalInstalls(setup));
+  sh(home, runAutograder);
+
+  const { score } = readJson(home, 'results/results.json');
+  t.ok(score > 0 && score < maxPoints, 'Gradescope gets partial points');
+  return score;
+}
+
+function checkClassroom50(t: Test, platform: Platform, gradescopeScore: number): void {
+  const { home } = platform;
+  // Bob hands in our own solution. The bundle omits most of traces/, but must still recognize it.
+  cpSync(join(packageRoot, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
+  const bundledAssignment = bundleCourse(t, platform);
+
+  const fromBundle = gradeOnClassroom50(platform, bundledAssignment);
+
+  t.deepEqual(
+    [fromBundle.score, fromBundle['max-score'], fromBundle.owner],
+    [Math.round(gradescopeScore), maxPoints, fromClassroom50.OWNER],
+    'Classroom 50 gets the rounded score, the maximum, and the owner',
+  );
+  // The feedback names the field that the node forgets to set, and later gives the total.
+  t.match(fromBundle.feedback, /votedFor[^]* of 35 points/);
+  // The warning names Bob's file, and then the file of ours that it is a copy of.
+  t.match(fromBundle.gradebook, /bob\.ts is a copy of .* traces\/01-roles\/raft\.ts/);
+
+  const fromFullPackage = gradeOnClassroom50(platform, join(home, 'source'));
+
+  t.deepEqual(fromBundle, fromFullPackage, 'the full package grades the same');
+}
+
+/** Grades the submission, and then Bob's class, with the course in this assignment's folder. */
+function gradeOnClassroom50({ home, submission, sh }: Platform, assignment: string) {
+  writeFileSync(join(assignment, 'autograder.py'), classroom50Autograder);
+  sh(submission, `python3 '${assignment}/autograder.py'`);
+  const feedback = readFileSync(join(submission, 'release-body.md'), 'utf8');
+
+  // Only the gradebook of a class tells of a copy.
+  const gradeClass = `grade '${home}/class' --all --chapter 1 --course . --skip-types --out graded`;
+  sh(join(assignment, 'course'), `node_modules/.bin/raft-notebook ${gradeClass}`);
+  const gradebook = readFileSync(join(assignment, 'course/graded/summary.csv'), 'utf8');
+
+  // Without the time, two results can be compared.
+  return { ...readJson(submission, 'result.json'), datetime: undefined, feedback, gradebook };
+}
+
+/**
+ * Makes the bundle from an installed course, and passes it on as Classroom 50 does. Returns the
+ * folder in which the runner has it.
+ */
+function bundleCourse(t: Test, { course, sh }: Platform): string {
+  const listFilesWithTimes = () =>
     listFilesRecursively(course).map((file) => `${file} ${statSync(join(course, file)).mtimeMs}`);
   mkdirSync(join(course, 'submissions'));
   writeFileSync(join(course, 'submissions/ada.ts'), forgetfulVoterSource);
   writeFileSync(join(course, 'bundle.sh'), bundleScript);
-  const before = ownFiles();
+  const filesBefore = listFilesWithTimes();
   const autograders = join(course, '../classroom50/CLASSROOM/autograders');
   // The manual of an earlier release had teachers put the whole tarball there.
   cpSync(join(course, '.vendor'), join(autograders, 'ASSIGNMENT/course/.vendor'), {
     recursive: true,
   });
+
   sh(course, runBundleScript);
-  t.deepEqual(ownFiles(), before, "the teacher's own course is untouched");
+  t.deepEqual(listFilesWithTimes(), filesBefore, "the teacher's own course is untouched");
 
   sh(autograders, 'tar -czf bundle.tar.gz ASSIGNMENT');
   const { size } = statSync(join(autograders, 'bundle.tar.gz'));
   t.ok(size <= 5_000_000, `the bundle has ${size} bytes`);
-  // Here, an import can't fall back on the full package.
+
+  // In the runner's folder, an import can't fall back on the full package.
   const runner = join(course, '../../runner');
   mkdirSync(runner);
   sh(runner, `tar -xzf '${autograders}/bundle.tar.gz'`);
   const bundled = join(runner, 'ASSIGNMENT/course');
   t.notOk(existsSync(join(bundled, 'submissions')), "no student's work is published");
-  // With the old hash, npm would take the full package from its cache here, and fail on the platform.
-  const { resolved, integrity } = jsonAt(bundled, 'package-lock.json').packages[
-    'node_modules/raft-notebook'
-  ];
+
+  // With the full package's hash, npm would take it from its cache here, but fail on the platform.
+  const { packages } = readJson(bundled, 'package-lock.json');
+  const { resolved, integrity } = packages['node_modules/raft-notebook'];
   const tarball = readFileSync(join(bundled, resolved.replace('file:', '')));
-  t.equal(integrity, `sha512-${hash('sha512', tarball, 'base64')}`);
+  const tarballHash = `sha512-${hash('sha512', tarball, 'base64')}`;
+  t.equal(integrity, tarballHash, "the lockfile has the hash of the bundle's tarball");
+
   return join(runner, 'ASSIGNMENT');
+}
+
+function checkGithubActions(t: Test, { submission, sh }: Platform): void {
+  const [{ steps }] = Object.values(parse(githubWorkflow).jobs);
+  const commands = steps.flatMap(({ run }) => run ?? []);
+  const reportPath = steps.at(-1).with.report_paths;
+
+  // The exit code is 1, because the submission fails some tests.
+  sh(submission, commands.join(' && '), 1);
+
+  const junitReport = readFileSync(join(submission, reportPath), 'utf8');
+  t.match(junitReport, /<failure/);
+}
+
+function checkGoOnGradescope(t: Test, { home, submission, sh }: Platform): void {
+  const countCachedFiles = () => readdirSync(join(home, 'go-cache'), { recursive: true }).length;
+  sh(home, withoutGlobalInstalls(setupForGo));
+  const cachedBefore = countCachedFiles();
+  // With one field renamed, a correct program still elects a leader, but its grading ends early.
+  const correctProgram = readPackageFile('test/cases/capstone/correct.go');
+  const program = correctProgram.replaceAll('commitIndex', 'committed');
+  writeFileSync(join(submission, 'capstone/raft.go'), program);
+
+  sh(home, runAutograder.replace('--chapter 3', '--chapter capstone --allow-unsandboxed'));
+
+  t.ok(readJson(home, 'results/results.json').score > 0, 'a Go capstone gets points');
+  const added = countCachedFiles() - cachedBefore;
+  t.ok(
+    added > 0 && added < 20,
+    `the grader builds only the program, in that cache: ${added} files`,
+  );
 }

@@ -1,9 +1,11 @@
-// Checks every known mistake by its witnesses, the runs that expose it. A correct variant needs every run, so only some are
-// graded here. zoo.nightly.ts regrades the whole zoo.
+// The zoo tests the grader with nodes that have a known mistake (`bugs`) and correct ones
+// (`variants`). results.json records their grades, and `npm run zoo` rewrites it after an intended
+// change. To save time, a mistake is graded here only with its witnesses, the runs that expose it.
+// A variant needs every run, so only some are graded. zoo.nightly.ts grades everything.
 
 import { join } from 'node:path';
 import test from 'tape';
-import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { gradedChapters } from '../../chapters/chapters.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import { costOf, graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
@@ -11,47 +13,71 @@ import { bugs } from './bugs.ts';
 import { mistakesToBlame, recordOf, variantsToRegrade } from './results.ts';
 import { variants } from './variants/variants.ts';
 
-test('the witnesses of each mistake cost it what the results say; if runs have changed, npm run zoo', (t) => {
-  // The next test compares the whole record of the others.
-  for (const bug of bugs.filter((each) => !mistakesToBlame.includes(each))) {
+/** The seed of the recorded results. */
+const seed = 1;
+
+test('the witnesses of each mistake cost it what is recorded (if runs have changed, npm run zoo)', (t) => {
+  // The next test compares the whole record of `mistakesToBlame`.
+  const otherMistakes = bugs.filter((bug) => !mistakesToBlame.includes(bug));
+
+  for (const bug of otherMistakes) {
     const record = recordOf(bug);
-    t.deepEqual({ ...record, ...costOf(graded(bug, 1, record.witnesses)) }, record, bug.name);
+
+    const cost = costOf(graded(bug, seed, record.witnesses));
+
+    // Only the fields of `cost` can differ: the points, the failed tests, and the broken check.
+    t.deepEqual({ ...record, ...cost }, record, bug.name);
   }
   t.end();
 });
 
-test('mistakes of every kind get the blame that the results say', (t) => {
-  for (const bug of mistakesToBlame)
-    t.deepEqual(resultOf(bug, recordOf(bug).witnesses), recordOf(bug), bug.name);
+test('for a mistake of each kind, the grader blames the rule and the step as recorded', (t) => {
+  for (const bug of mistakesToBlame) {
+    const record = recordOf(bug);
+
+    t.deepEqual(resultOf(bug, record.witnesses), record, bug.name);
+  }
   t.end();
 });
 
-test('correct variants get full marks, and the notes that the results say', (t) => {
-  for (const variant of variantsToRegrade)
+test('a sample of correct variants gets full marks, and the recorded number of notes', (t) => {
+  for (const variant of variantsToRegrade) {
     t.deepEqual(resultOfVariant(variant), recordOf(variant), `${variant.name}: ${variant.allowed}`);
-  for (const { name } of chapters)
-    t.ok(
-      variantsToRegrade.some(({ chapter }) => chapter === name),
-      `${name} has one`,
-    );
+  }
   t.end();
 });
 
-test('in a chapter that has no mistake in the zoo, its bug.ts costs points', (t) => {
-  for (const chapter of chapters.filter(({ name }) => !bugs.some((bug) => bug.chapter === name))) {
-    const node = Object.values(require(join(packageRoot, bugFile(chapter)))).find(
-      (each) => each.step,
-    );
+test('the sample of correct variants has one for every graded chapter', (t) => {
+  const sampledChapters = variantsToRegrade.map(({ chapter }) => chapter);
+
+  for (const { name } of gradedChapters) t.ok(sampledChapters.includes(name), name);
+  t.end();
+});
+
+test('in a chapter that has no mistake in the zoo, the node of its bug.ts loses points', (t) => {
+  const chaptersWithoutMistakes = gradedChapters.filter(
+    ({ name }) => !bugs.some((bug) => bug.chapter === name),
+  );
+
+  for (const chapter of chaptersWithoutMistakes) {
+    const bugModule = require(join(packageRoot, bugFile(chapter)));
+    const node = Object.values(bugModule).find((exported) => exported.step);
+
     const { verdict, points, maxPoints } = graded({ chapter: chapter.name, node });
-    t.equal(verdict.contract ?? verdict.threw?.harm, undefined, 'it can be judged');
+
+    t.equal(verdict.contract ?? verdict.threw?.harm, undefined, 'it is well formed, and runs');
     t.ok(points < maxPoints, `${chapter.name}: ${points} of ${maxPoints}`);
   }
   t.end();
 });
 
 test('a node without a contact timer keeps its points, and is told that it is slower', (t) => {
-  const { points, notes } = graded(variants.find(({ name }) => name === 'no-contact-timer'));
-  t.equal(points, 60);
+  // This variant refuses pre-votes until its own election timer runs out.
+  const variant = variants.find(({ name }) => name === 'no-contact-timer');
+
+  const { points, notes } = graded(variant);
+
+  t.equal(points, 60, 'all the points of chapter 7');
   t.match(notes.join(), /^Without a contact timer, it takes longer/);
   t.end();
 });

@@ -1,4 +1,7 @@
-// Regrades the whole zoo with all runs. Witnesses can't show that a mistake has begun to fail another test, too.
+// The zoo tests the grader with nodes that have a known mistake (`bugs`) and correct ones
+// (`variants`). results.json records their grades, and `npm run zoo` rewrites it after an intended
+// change. This file grades every node with all runs. zoo.long.ts plays only a mistake's witnesses,
+// the runs that expose it, so it can't see that a mistake has begun to fail another test, too.
 
 import test from 'tape';
 import { resultOf, resultOfVariant } from '../../tools/zoo.ts';
@@ -7,10 +10,16 @@ import { bugs } from './bugs.ts';
 import { recordOf } from './results.ts';
 import { variants } from './variants/variants.ts';
 
-for (const bug of inThisPart(bugs))
-  test(`${bug.name} gets the points, the blame, and the witnesses that the results say`, async (t) =>
-    t.deepEqual(resultOf(bug), recordOf(bug)));
+for (const bug of inThisPart(bugs)) {
+  test(`${bug.name} gets the recorded points, blame, and witnesses`, (t) => {
+    t.deepEqual(resultOf(bug), recordOf(bug));
+    t.end();
+  });
+}
 
-for (const variant of inThisPart(variants))
-  test(`${variant.name} gets full marks, and the notes that the results say`, async (t) =>
-    t.deepEqual(resultOfVariant(variant), recordOf(variant)));
+for (const variant of inThisPart(variants)) {
+  test(`${variant.name} gets full marks, and the recorded number of notes`, (t) => {
+    t.deepEqual(resultOfVariant(variant), recordOf(variant));
+    t.end();
+  });
+}

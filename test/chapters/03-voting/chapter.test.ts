@@ -1,4 +1,5 @@
-// The stored traces and the goals of this chapter.
+// The tests that every chapter has, for chapter 3: its stored traces replay, its scripted runs end
+// as they say, and its node reaches the goals of its trials (seeded tests of liveness), if any.
 
 import { testChapter } from '../book.ts';
 

@@ -1,4 +1,5 @@
-// A student who writes only the rules of each step of lesson 4, when the lesson invites that.
+// Lesson 4 invites the student to write a few rules after each of its three steps, and promises
+// which attacks (scripts that expose a mistake in one rule) the exercise will then survive.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,21 +11,30 @@ import { createFolderWith } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../attacks/student.ts';
 import { student } from '../attacks/students/04-replication.ts';
 
+/** What each invitation promises, and how many of the ten attacks that adds up to. */
+const steps = [
+  { promise: /first six attacks/, survived: 6 },
+  { promise: /next two\sattacks/, survived: 6 + 2 },
+  { promise: /last two attacks/, survived: 6 + 2 + 2 },
+];
+
 test('after each step of lesson 4, the rules that it has asked for survive the attacks that it promises', (t) => {
   const lesson = readPackageFile('chapters/04-replication/README.md');
+  // An invitation is the text under a heading such as "### Write the rules for step 1".
   const invitations = lesson.match(/(?<=^### Write the rules for step \d\n\n)[^#]*/gm);
-  const promises = [
-    [/first six attacks/, 6],
-    [/next two\sattacks/, 8],
-    [/last two attacks/, 10],
-  ] as const;
+  const solvedRules = Object.entries(student(() => true));
   const folder = createFolderWith({});
-  for (const [step, [promise, survived]] of promises.entries()) {
-    t.match(invitations[step], promise);
-    const read = invitations.slice(0, step + 1).join('');
-    const code = Object.entries(student(() => true)).filter(([rule]) => read.includes(rule));
-    writeFileSync(join(folder, 'exercise.ts'), writeExercise(chapter, Object.fromEntries(code)));
+
+  for (const [index, { promise, survived }] of steps.entries()) {
+    // The student solves only the rules that the invitations have named so far.
+    const readSoFar = invitations.slice(0, index + 1).join('');
+    const code = Object.fromEntries(solvedRules.filter(([rule]) => readSoFar.includes(rule)));
+    writeFileSync(join(folder, 'exercise.ts'), writeExercise(chapter, code));
+
     const { stdout } = runCliIn(folder, ['watch', '4', 'exercise.ts', '--once']);
+
+    t.match(invitations[index], promise);
+    // "The node survives 6 of 10 attacks."
     t.match(stdout, new RegExp(`\\b${survived} of 10\\b`));
   }
   t.end();

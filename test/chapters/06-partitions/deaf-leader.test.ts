@@ -1,4 +1,6 @@
-// More seeds for the goal in which a leader hears nobody.
+// A trial is a seeded run with a goal to reach by a deadline. In the trial `deaf-leader`, a leader
+// can still send, but hears too few voters. It must step down when its election timer runs out, and
+// be replaced. With an odd seed, clients keep sending requests meanwhile.
 
 import test from 'tape';
 import { appendCommand } from '../../../chapters/04-replication/replication.ts';
@@ -10,40 +12,51 @@ import { inChapter6 } from '../../bugs/in-chapter.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
-test('a deaf leader is replaced, whichever nodes clients ask', (t) => {
+// "for 3000 ms, A has heard only from one of the four other nodes, but no new leader has
+// replaced A"
+const notReplaced = /no new leader has replaced [A-E]/;
+
+/** A mistake to add to a rule: each request that it handles postpones the leader's check. */
+const alsoRestartElectionTimer = { also: (me, request, act) => act.restartElectionTimer() };
+
+test('our deaf leader is replaced while clients keep sending commands', (t) => {
   const chapter = chapterNamed('06-partitions');
   const { node, trials, rubric } = chapter;
   const trial = trials.find(({ name }) => name === 'deaf-leader');
-  for (const seed of [33, 67])
-    t.equal(
-      playTrial(trial, node, seed, listChapterProperties(chapter), rubric.abilities).problem,
-      undefined,
-    );
+  const properties = listChapterProperties(chapter);
+
+  // These seeds are in addition to the one in chapter.test.ts.
+  for (const seed of [33, 67]) {
+    const { problem } = playTrial(trial, node, seed, properties, rubric.abilities);
+
+    t.equal(problem, undefined, `seed ${seed}`);
+  }
   t.end();
 });
 
 test('a deaf leader whose commands restart its election timer misses the goal', (t) => {
-  const { node } = inChapter6(appendCommand, {
-    also: (me, request, act) => act.restartElectionTimer(),
-  });
-  for (const seed of [1, 3, 5])
-    t.match(
-      playTrial(deafLeader, node, seed, [], {}).problem ?? '',
-      /no new leader has replaced [A-E]/,
-    );
+  const { node } = inChapter6(appendCommand, alsoRestartElectionTimer);
+
+  for (const seed of [1, 3, 5]) {
+    const { problem } = playTrial(deafLeader, node, seed, [], {});
+
+    t.match(problem ?? '', notReplaced, `seed ${seed}`);
+  }
   t.end();
 });
 
 longTest('a deaf leader whose reads restart its election timer misses the goal', async (t) => {
   for (const { node, rubric } of ['09-clients', '11-membership'].map(chapterNamed)) {
-    const faulty = node.edited('read-by-index', (rule) =>
-      rulesFor().refine(rule, { also: (me, request, act) => act.restartElectionTimer() }),
+    const faultyNode = node.edited('read-by-index', (rule) =>
+      rulesFor().refine(rule, alsoRestartElectionTimer),
     );
-    const problemOf = (each, seed) =>
-      playTrial(deafLeader, each, seed, [], rubric.abilities).problem;
+
     for (const seed of [1, 3, 5]) {
-      t.equal(problemOf(node, seed), undefined);
-      t.match(problemOf(faulty, seed) ?? '', /no new leader has replaced [A-E]/);
+      const ours = playTrial(deafLeader, node, seed, [], rubric.abilities);
+      const faulty = playTrial(deafLeader, faultyNode, seed, [], rubric.abilities);
+
+      t.equal(ours.problem, undefined, `seed ${seed}`);
+      t.match(faulty.problem ?? '', notReplaced, `seed ${seed}`);
     }
   }
 });

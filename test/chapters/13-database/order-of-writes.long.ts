@@ -1,4 +1,5 @@
-// Lesson 13 teaches a leader to send an entry before it writes it. The old order is only slower.
+// Lesson 13 teaches a leader to send an entry before it writes it to disk. The opposite order is
+// only slower, so the grader gives it a note, and takes no points.
 
 import test from 'tape';
 import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
@@ -8,13 +9,15 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 
+// In our append-command, the leader appends the entry in memory, sends it, and then writes it.
 const write = 'act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });';
 const append = 'me.log = me.log.append([entry]);';
 
-/** Plays the attacks, and one run with many writes. */
+/** Grades with seed 1, but only the attacks (scripts against single rules) and one busy run. */
 const gradeBriefly = (node) => graded({ chapter: chapter.name, node }, 1, ['batched-writes 0']);
 
 test('a leader that writes an entry before it sends it gets a note, and loses nothing', async (t) => {
+  // Move the write up, to right after the append.
   const text = withEdits(readMergedSolution(chapter), [
     [write, ''],
     [append, append + write],
@@ -44,6 +47,6 @@ test('a leader that sends an entry before and after its write gets no note', asy
   const { effects } = run.request('A', 'x=1');
 
   const order = effects.map(({ type }) => type);
-  t.equal(order.join(' '), 'send send persist send send');
-  t.equal(run.violation, undefined);
+  t.equal(order.join(' '), 'send send persist send send', 'A sends to B and C, twice');
+  t.equal(run.violation, undefined, 'the check behind the note is satisfied');
 });

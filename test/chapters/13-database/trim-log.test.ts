@@ -1,4 +1,5 @@
-// After trim-log, a node's snapshot is ahead of the start of its log.
+// The rule trim-log takes a snapshot, but keeps the entries that a follower still lacks. So the
+// snapshot can end later than the log begins.
 
 import test from 'tape';
 import { elect } from '../../../chapters/08-persistence/scenarios/lead.ts';
@@ -12,12 +13,18 @@ import { Run } from '../../../lib/cluster/run.ts';
  */
 function trimDuringChange() {
   const run = new Run(chapter.node, { ...keptForFollower, properties: chapter.properties });
+
+  // A and B start with long logs. C starts with none, and gets A's old snapshot.
   elect(run, 'A', 'B');
   run.settle('A', 'B');
   run.roundTrip('AppendEntries', 'A', 'C');
   run.roundTrip('InstallSnapshot', 'A', 'C');
+
+  // Entry 1,005 fills the log, but C has none of its entries yet.
   run.request('A', 'x=2');
   run.settle('A', 'B');
+
+  // A begins to change the voters to A and C.
   run.change('A', 'A', 'C');
   run.roundTrip('AppendEntries', 'A', 'C');
   return run;
@@ -44,7 +51,7 @@ test('a node restarts from a trimmed log, and applies no entry of its snapshot a
   run.restart('A');
   run.runFor(2000);
 
-  t.equal(applied[0].index, 1006);
+  t.equal(applied[0].index, 1006, 'A begins with the first entry after its snapshot');
   t.deepEqual(run.stateOf('A').machine, { x: '2' });
   t.equal(run.violation, undefined);
   t.end();

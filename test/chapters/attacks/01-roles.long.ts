@@ -1,4 +1,6 @@
-// The attacks of chapter 1.
+// The attacks of chapter 1. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/01-roles/teaching/chapter.ts';
@@ -6,21 +8,37 @@ import { checkAttacks, slipsOf } from './check-attacks.ts';
 import { screenAfter } from './screens.ts';
 import { student } from './students/01-roles.ts';
 
+/** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
+// what the first hint must say.
+// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
+  // A node whose election timer runs out stays a follower.
   [
     slip('start-election', 'candidate', 'follower'),
     'a cluster without a leader',
     /ends up as a follower/,
   ],
-  [slip('become-leader', "me.role = 'leader'", ''), 'a leader that nobody knows of', /a candidate/],
+
+  // A candidate never takes the role of leader.
+  [
+    slip('become-leader', "me.role = 'leader'", ''),
+    'a leader that nobody knows of',
+    /Your A ends up as a candidate/,
+  ],
+
+  // After a heartbeat, the leader restarts the wrong timer.
   [
     slip('send-heartbeats', 'HeartbeatTimer', 'ElectionTimer'),
     'a heartbeat timer that runs out',
     /no timer will make it send the next/,
     /How often does a timer run out/,
   ],
+
+  // A node that hears from a leader becomes a candidate.
   [
     slip('follow-leader', "'follower'", "'candidate'"),
     'an election timer that keeps counting',
@@ -28,9 +46,12 @@ checkAttacks(chapter, student, [
   ],
 ]);
 
-test('no screen speaks of terms or guarantees, which this chapter does not have', async (t) => {
-  for (const place of chapter.attacks.keys()) {
-    const { screen } = await screenAfter(chapter, student, place, { hasOthersRight: true });
+test('no screen of `watch` speaks of terms or guarantees, which this chapter does not have', async (t) => {
+  for (const attackIndex of chapter.attacks.keys()) {
+    // The student has survived the earlier attacks, and loses this one.
+    const { screen } = await screenAfter(chapter, student, attackIndex, { hasOthersRight: true });
+
+    // The drawing of the lost run has a title such as "after step 2 (! split brain)".
     t.match(screen, /after step \d/);
     t.doesNotMatch(screen, /\bterm|undefined|guarantee/i);
   }

@@ -1,28 +1,59 @@
-// The attacks of chapter 3.
+// The attacks of chapter 3. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { checkAttacks, lossesIn, storyOf } from './check-attacks.ts';
 import { student, wrongForSeven } from './students/03-voting.ts';
 
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, and what the story must say.
 checkAttacks(chapter, student, [
-  [{ 'count-vote': ['reply.term > me.currentTerm'] }, 'a voter that says no', /too strict/],
-  [{ 'count-vote': ['reply.voteGranted'] }, 'a vote that arrives twice', /twice.*has two leaders/],
-  [{ 'become-leader': ['me.peers.length + 1'] }, 'a cluster that splits in half', /too strict/],
+  // A vote counts only if it is from a newer term.
+  [
+    { 'count-vote': ['reply.term > me.currentTerm'] },
+    'a voter that says no',
+    /The rule is too strict/,
+  ],
+
+  // Every yes counts, even a second one from the same voter.
+  [
+    { 'count-vote': ['reply.voteGranted'] },
+    'a vote that arrives twice',
+    // "The network delivers B's yes twice. Your A takes the lead. Then D and E elect C, and term 1
+    // has two leaders."
+    /twice.*has two leaders/,
+  ],
+
+  // A majority is taken to be the whole cluster.
+  [
+    { 'become-leader': ['me.peers.length + 1'] },
+    'a cluster that splits in half',
+    /The rule is too strict/,
+  ],
 ]);
 
-test('seven nodes tell a majority that is too small from one that is too large', async (t) => {
-  for (const [majorities, kind, story] of [
-    [wrongForSeven.tooSmall, 'beaten', /term 1 has two leaders/],
-    [wrongForSeven.tooLarge, 'job', /too strict/],
-  ] as const)
-    for (const code of majorities) {
-      const losses = await lossesIn(chapter, { ...student(() => true), 'become-leader': [code] });
+test('a cluster of seven exposes a majority that is right for four nodes, but wrong for seven', async (t) => {
+  const solvedRules = student(() => true);
+  // The `kind` of a loss is 'beaten' if the rule falls for the attack, and 'job' if it fails at its
+  // ordinary job.
+  const cases = [
+    { formulas: wrongForSeven.tooSmall, kind: 'beaten', story: /term 1 has two leaders/ },
+    { formulas: wrongForSeven.tooLarge, kind: 'job', story: /The rule is too strict/ },
+  ];
+
+  for (const { formulas, kind, story } of cases) {
+    for (const formula of formulas) {
+      const losses = await lossesIn(chapter, { ...solvedRules, 'become-leader': [formula] });
+
+      // `wholeLoss` is how the student's whole node loses, as opposed to this rule among ours.
       t.deepEqual(
         losses.map(({ attack, wholeLoss }) => [attack.name, wholeLoss?.kind]),
         [['a cluster of seven', kind]],
-        code,
+        formula,
       );
       t.match(losses.map(storyOf).join(), story);
     }
+  }
 });

@@ -1,37 +1,112 @@
-// The attacks of chapter 7.
+// The attacks of chapter 7. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import { chapter } from '../../../chapters/07-prevote/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
 import { student } from './students/07-prevote.ts';
 
-const [returning, outdated, refused, earlier, late] = chapter.attacks.map(({ name }) => name);
-const grant = (condition, term = 'me.currentTerm') => ({
+/** A grant-pre-vote that says yes under this condition, with this term in its reply. */
+const grantIf = (condition, term = 'me.currentTerm') => ({
   'grant-pre-vote': [
     condition,
     `act.reply({ type: 'PreVoteReply', term: ${term}, nextTerm: request.nextTerm, voteGranted: true })`,
   ],
 });
-const count = (condition) => ({
+
+/** A count-pre-vote that counts a yes under this condition. */
+const countIf = (condition) => ({
   'count-pre-vote': [
     `reply.voteGranted && ${condition}`,
     'me.preVotesGranted = [...me.preVotesGranted, reply.from]',
   ],
 });
 
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
+// what the first hint must say.
 checkAttacks(chapter, student, [
-  [grant('false'), returning, /new cluster.*too strict/],
-  [grant('!me.hearsLeader'), returning, /your A says yes.*step down/, /A is the leader itself/],
-  [grant("me.role !== 'leader'"), returning, /Your B says yes.*step down/],
-  [grant("me.role === 'follower' && !me.hearsLeader"), returning, /crashes.*too strict/],
-  [grant('me.votedFor === null'), returning, /crashes.*too strict/],
-  [grant('true', 'request.nextTerm'), returning, /cannot count/],
+  // A node grants no pre-vote.
   [
-    grant('me.leaderId === null && request.lastLogIndex === me.log.lastIndex'),
-    outdated,
+    grantIf('false'),
+    'a node that returns to a healthy cluster',
+    // "In a new cluster, A asks B for a pre-vote. Your B does not send it a yes. The rule is too
+    // strict: with such voters, no election ever starts."
+    /new cluster.*too strict/,
+  ],
+
+  // The leader itself grants a pre-vote, because it hears from no other leader.
+  [
+    grantIf('!me.hearsLeader'),
+    'a node that returns to a healthy cluster',
+    // "Your B refuses, but your A says yes, although it is the leader. C's new term forces the
+    // healthy leader A to step down."
+    /your A says yes.*step down/,
+    /A is the leader itself/,
+  ],
+
+  // A follower grants a pre-vote although it hears from its leader.
+  [
+    grantIf("me.role !== 'leader'"),
+    'a node that returns to a healthy cluster',
+    // "Your B says yes. C's new term forces the healthy leader A to step down."
+    /Your B says yes.*step down/,
+  ],
+
+  // A node that is a pre-candidate itself grants no pre-vote.
+  [
+    grantIf("me.role === 'follower' && !me.hearsLeader"),
+    'a node that returns to a healthy cluster',
+    // "The leader A crashes, and both B and C time out. C has every entry, and asks for a pre-vote.
+    // Your B does not send it a yes. The rule is too strict, and the cluster has no leader."
+    /crashes.*too strict/,
+  ],
+
+  // A node that has voted in its current term grants no pre-vote.
+  [
+    grantIf('me.votedFor === null'),
+    'a node that returns to a healthy cluster',
+    // "The leader A crashes, and both B and C time out. C has every entry, and asks for a pre-vote.
+    // Your B does not send it a yes. The rule is too strict, and the cluster has no leader."
+    /crashes.*too strict/,
+  ],
+
+  // The reply has the proposed term in place of the voter's own.
+  [
+    grantIf('true', 'request.nextTerm'),
+    'a node that returns to a healthy cluster',
+    /a reply that A cannot count/,
+  ],
+
+  // A voter demands a log of exactly its own length.
+  [
+    grantIf('me.leaderId === null && request.lastLogIndex === me.log.lastIndex'),
+    'a pre-candidate with an outdated log',
+    // "Your C does not send it a yes. The rule is too strict, and the cluster has no leader."
     /Your C.*too strict/,
   ],
-  [count('reply.nextTerm === me.currentTerm'), refused, /too strict/],
-  [count("me.role === 'candidate'"), refused, /too strict/],
-  [count('reply.nextTerm >= me.currentTerm'), earlier, /old yes/],
-  [count('reply.term === me.currentTerm'), late, /forces the healthy leader A to step down/],
+
+  // A yes must be for the current term, although a pre-vote is for the next one.
+  [
+    countIf('reply.nextTerm === me.currentTerm'),
+    'a pre-vote that is refused',
+    /The rule is too strict/,
+  ],
+
+  // Only a candidate counts pre-votes, although it is a pre-candidate that asks for them.
+  [countIf("me.role === 'candidate'"), 'a pre-vote that is refused', /The rule is too strict/],
+
+  // A yes from an earlier round, which was for the term that has now begun, still counts.
+  [
+    countIf('reply.nextTerm >= me.currentTerm'),
+    'a yes from an earlier round',
+    /starts an election when the old yes arrives/,
+  ],
+
+  // A yes counts although the node has gone back to following a leader.
+  [
+    countIf('reply.term === me.currentTerm'),
+    'a yes that arrives after the leader is back',
+    /forces the healthy leader A to step down/,
+  ],
 ]);

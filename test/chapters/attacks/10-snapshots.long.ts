@@ -1,87 +1,185 @@
-// The attacks of chapter 10.
+// The attacks of chapter 10. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/10-snapshots/teaching/chapter.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
-import { snapshots as variants } from '../../bugs/variants/snapshots.ts';
+import { snapshots } from '../../bugs/variants/snapshots.ts';
 import { checkAttacks, lossesIn, slipsOf, storyOf } from './check-attacks.ts';
 import { student, thresholds } from './students/10-snapshots.ts';
 
+/** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
-const unapplied = 'an entry that is not applied yet';
-const misplaced = 'a chunk that arrives twice, or too early';
-
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
+// what the first hint must say.
 checkAttacks(chapter, student, [
+  // The snapshot's lastIncludedIndex is the end of the log, not the last applied entry.
   [
     slip('compact-log', 'Index: me.lastApplied', 'Index: me.log.lastIndex'),
-    unapplied,
+    'an entry that is not applied yet',
+    // "Your A discards its log up to index 5, with a state machine that is at index 4."
     /up to index 5.*at index 4/,
   ],
-  [slip('compact-log', 'Index: me.lastApplied', '$& - 1'), unapplied, /x is abc, not ab/],
-  [slip('compact-log', 'me.sessions', '{}'), unapplied, /without Ann's session/],
-  [slip('compact-log', /act.persist.*/, ''), unapplied, /only in memory.*whole log again/],
+
+  // The snapshot's lastIncludedIndex is one too low.
+  [
+    slip('compact-log', 'Index: me.lastApplied', '$& - 1'),
+    'an entry that is not applied yet',
+    /x is abc, not ab/,
+  ],
+
+  // The snapshot has no sessions.
+  [
+    slip('compact-log', 'me.sessions', '{}'),
+    'an entry that is not applied yet',
+    /without Ann's session/,
+  ],
+
+  // Nothing is written to disk.
+  [
+    slip('compact-log', /act.persist.*/, ''),
+    'an entry that is not applied yet',
+    // "Your A has compacted it only in memory, so after the restart, it has its whole log again."
+    /only in memory.*whole log again/,
+  ],
+
+  // `me.snapshot = …` becomes a local variable, which is only written to disk.
   [
     slip('compact-log', /me\.snapshot =([^]*): me\.snapshot/, 'const snapshot =$1'),
-    unapplied,
+    'an entry that is not applied yet',
     /to disk, but keeps none in memory/,
   ],
-  [slip('compact-log', 'snapshot: me.snapshot,', ''), unapplied, /restarts.*no snapshot/],
+
+  // The shortened log is written to disk without the snapshot.
+  [
+    slip('compact-log', 'snapshot: me.snapshot,', ''),
+    'an entry that is not applied yet',
+    // "A compacts its log, crashes, and restarts from its disk. Your A has discarded its log up to
+    // index 4, and has no snapshot."
+    /restarts.*no snapshot/,
+  ],
+
+  // A node compacts only if it hits the threshold exactly.
   [
     slip('compact-log', '>= compactAfter', '=== compactAfter'),
-    unapplied,
+    'an entry that is not applied yet',
+    // "Clients write in bursts of 5, so A applies several entries in one step. Your A has stopped
+    // compacting, and has 15 applied entries in its log."
     /in bursts.*stopped compacting, and has 15 applied entries/,
     /grow in one step/,
   ],
-  [slip('store-chunk', 'offset ===', 'offset <='), misplaced, /both copies.*nothing for z/],
-  [slip('store-chunk', 'offset ===', 'offset >='), misplaced, /as the beginning.*nothing for x/],
-  [slip('store-chunk', 'data.length', '$& + 1'), misplaced, /too strict/],
-  [slip('store-chunk', '&&', '&& !install.done &&'), misplaced, /stuck with 4/],
+
+  // A follower also stores a chunk that it already has.
+  [
+    slip('store-chunk', 'offset ===', 'offset <='),
+    'a chunk that arrives twice, or too early',
+    // "Your C stores both copies. It installs the result, and holds nothing for z, although z=3 is
+    // committed."
+    /both copies.*nothing for z/,
+  ],
+
+  // A follower also stores a chunk that comes after a gap.
+  [
+    slip('store-chunk', 'offset ===', 'offset >='),
+    'a chunk that arrives twice, or too early',
+    // "Your C stores it as the beginning. It installs the result, and holds nothing for x, although
+    // x=1 is committed."
+    /as the beginning.*nothing for x/,
+  ],
+
+  // A follower expects an offset that is one too high.
+  [
+    slip('store-chunk', 'data.length', '$& + 1'),
+    'a chunk that arrives twice, or too early',
+    /The rule is too strict/,
+  ],
+
+  // A follower never stores the last chunk.
+  [
+    slip('store-chunk', '&&', '&& !install.done &&'),
+    'a chunk that arrives twice, or too early',
+    /gets stuck with 4/,
+  ],
+
+  // A follower tells snapshots apart by the leader's term, not by their last index.
   [
     slip('store-chunk', /lastIncludedIndex/g, 'term'),
     'a late chunk of another snapshot',
     /holds 3 for z/,
   ],
+
+  // A follower discards its log whenever the snapshot is ahead of its commitIndex.
   [
     { 'discard-log': ['me.commitIndex < install.lastIncludedIndex'] },
     'a snapshot that ends before the log does',
-    /write is lost/,
+    /the write is lost/,
   ],
-  [{ 'skip-old-snapshot': ['true'] }, 'a long log of the wrong entries', /skips it/],
+
+  // A follower skips every snapshot.
+  [{ 'skip-old-snapshot': ['true'] }, 'a long log of the wrong entries', /Your C skips it/],
+
+  // In `lastIncludedIndex <= me.lastApplied`, only equality counts, so an older snapshot is
+  // installed.
   [slip('skip-old-snapshot', '<=', '==='), 'a long log of the wrong entries', /from 5 back to 4/],
 ]);
 
-const lossesIf = (condition: string) =>
-  lossesIn(chapter, {
-    ...student(() => true),
-    ...slip('compact-log', /.*>= compactAfter/, condition),
-  });
+const solvedRules = student(() => true);
+
+/** The only attack on compact-log. */
+const compactionAttack = 'an entry that is not applied yet';
+
+/**
+ * The attacks that an exercise loses if compact-log has this condition in place of the correct one,
+ * `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`.
+ */
+const lossesIfCompactingWhen = (condition: string) =>
+  lossesIn(chapter, { ...solvedRules, ...slip('compact-log', /.*>= compactAfter/, condition) });
 
 test('a rule that ignores the threshold for snapshots loses, but is only slower', async (t) => {
   for (const condition of thresholds.ignored) {
-    const losses = await lossesIf(condition);
+    const losses = await lossesIfCompactingWhen(condition);
+
+    // `wholeLoss` is how the student's whole node loses, as opposed to this rule among ours.
     t.deepEqual(
       losses.map(({ attack, wholeLoss }) => [attack.name, wholeLoss?.story.isOnlySlower]),
-      [[unapplied, true]],
+      [[compactionAttack, true]],
       `${condition}: ${losses.map(storyOf).join()}`,
     );
   }
 });
 
-test('a rule may measure its log in another way, wait longer, or keep the last entries', async (t) => {
-  for (const condition of thresholds.kept)
-    t.deepEqual((await lossesIf(condition)).map(storyOf), [], condition);
-  for (const { name, node } of variants.filter((each) => each.chapter === chapter.name)) {
-    const outcome = judgeAttacks(chapter, node).find(({ attack }) => attack.name === unapplied);
+test('a rule that measures its log in another way, or waits longer, loses no attack', async (t) => {
+  for (const condition of thresholds.kept) {
+    const losses = await lossesIfCompactingWhen(condition);
+
+    t.deepEqual(losses.map(storyOf), [], condition);
+  }
+});
+
+test('no correct variant of our node loses the attack on compact-log', async (t) => {
+  const correctVariants = snapshots.filter((variant) => variant.chapter === chapter.name);
+
+  for (const { name, node } of correctVariants) {
+    const outcomes = judgeAttacks(chapter, node);
+
+    const outcome = outcomes.find(({ attack }) => attack.name === compactionAttack);
     t.notEqual(outcome?.status, 'lost', name);
   }
 });
 
-test('a snapshot that is early does not hide that it is wrong', async (t) => {
-  const [, action] = slip('compact-log', 'snapshot: me.snapshot,', '')['compact-log'];
+test('a rule that compacts too early and writes no snapshot is told of the missing snapshot', async (t) => {
+  const afterEveryEntry = 'me.lastApplied > me.log.lastIncludedIndex';
+  const [, writeOnlyLog] = slip('compact-log', 'snapshot: me.snapshot,', '')['compact-log'];
+
   const losses = await lossesIn(chapter, {
-    ...student(() => true),
-    'compact-log': ['me.lastApplied > me.log.lastIncludedIndex', action],
+    ...solvedRules,
+    'compact-log': [afterEveryEntry, writeOnlyLog],
   });
+
+  // "A compacts its log, crashes, and restarts from its disk. Your A has discarded its log up to
+  // index 2, and has no snapshot."
   t.match(losses.map(storyOf).join(), /restarts.*no snapshot/);
 });

@@ -1,15 +1,22 @@
-// The attacks of chapter 12.
+// The attacks of chapter 12. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import { chapter } from '../../../chapters/12-paxos/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
 import { student } from './students/12-paxos.ts';
 
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, and what the story must say.
 checkAttacks(chapter, student, [
+  // A candidate counts no promise for its own term.
   [
     { 'count-promise': ['reply.term > me.currentTerm', ''] },
     'a promise for an earlier term',
-    /keeps waiting/,
+    /It keeps waiting, although a majority has promised/,
   ],
+
+  // A candidate counts a promise, but forgets the accepted value that it reports.
   [
     {
       'count-promise': [
@@ -18,13 +25,19 @@ checkAttacks(chapter, student, [
       ],
     },
     'a promise for an earlier term',
+    // "B promises A's current term, and reports that it has accepted x=2. Your A proposes x=1. In
+    // the end, A believes that x=1 is chosen, and C that x=2 is."
     /reports.*proposes x=1.*In the end/,
   ],
+
+  // Each acceptance replaces the earlier ones, so they never add up to a majority.
   [
     { 'count-acceptance': ['true', 'reply.success', 'me.acceptedBy = [reply.from]'] },
     'an acceptance that arrives twice',
-    /does not find/,
+    /does not find x=1 chosen/,
   ],
+
+  // A leader finds a value chosen, but does not broadcast it.
   [
     {
       choose: [

@@ -1,24 +1,36 @@
-// The attacks of chapter 13.
+// The attacks of chapter 13. An attack is a short script that exposes a mistake in one rule of a
+// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
+// tests that all chapters share, and tries each mistake in the table below.
 
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
 import { student } from './students/13-database.ts';
 
+/** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
 /** Like `slip`, for a rule whose only code is a whole action. */
 function slipInAction(rule: string, right: string, wrong: string) {
-  const [{ body }] = student(() => true)[rule];
+  const solvedRules = student(() => true);
+  const [{ body }] = solvedRules[rule];
   return { [rule]: [{ body: body.replace(right, wrong) }] };
 }
 
+// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
+// of a rule, the first attack that the exercise must lose, and what the story must say.
+// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
-  [{ 'append-command': [''] }, 'a burst of writes', /4 messages/],
+  // The exercise's code is left as it is, so a leader sends a message for every write.
+  [{ 'append-command': [''] }, 'a burst of writes', /sends B 4 messages/],
+
+  // A leader catches a follower up without the `large` limits, so it sends only a few entries.
   [
     { 'catch-up': ['reply.round === me.round', 'sendNext(me, reply.from, act)'] },
     'a reply that crosses a heartbeat',
-    /still lacks/,
+    /B still lacks/,
   ],
+
+  // A read waits for the round that is already under way, not for the next one.
   [
     {
       'read-by-index': [
@@ -28,19 +40,27 @@ checkAttacks(chapter, student, [
       ],
     },
     'a reply that is older than the read',
-    /x is 1/,
+    /tells her that x is 1/,
   ],
-  [{ 'read-by-index': [''] }, 'a burst of reads', /4 messages/],
+
+  // The exercise's code is left as it is, so a leader starts a round for every read.
+  [{ 'read-by-index': [''] }, 'a burst of reads', /sends B 4 messages/],
+
+  // Any node starts a round after any event.
   [
     { 'begin-read-round': ['true', 'startRound(me, act, large)'] },
     'rounds that nobody waits for',
-    /does not lead/,
+    /although it does not lead/,
   ],
+
+  // A leader starts a round only if at least two reads are waiting.
   [
     { 'begin-read-round': ['me.waitingReads.length > 1', 'startRound(me, act, large)'] },
     'rounds that nobody waits for',
     /leaves her waiting/,
   ],
+
+  // A leader sends at once if all earlier entries are committed, even to a follower that lags.
   [
     slipInAction(
       'append-command',
@@ -50,14 +70,20 @@ checkAttacks(chapter, student, [
     'a burst of writes',
     /C is slow. Your A sends C 4 messages/,
   ],
+
+  // The round for a read is sent without the `large` limits.
   [
     slipInAction('read-by-index', 'startRound(me, act, large)', 'startRound(me, act)'),
     'a burst of reads',
+    // "Your A postpones its heartbeat, and C still lacks 5 of them after that round's message."
     /postpones its heartbeat, and C still lacks \d+ of them/,
   ],
+
+  // The round for the reads that have been waiting is sent without the `large` limits.
   [
     slip('begin-read-round', 'startRound(me, act, large)', 'startRound(me, act)'),
     'rounds that nobody waits for',
+    // "Your A postpones its heartbeat, and C still lacks 6 of them after that round's message."
     /postpones its heartbeat, and C still lacks \d+ of them/,
   ],
 ]);

@@ -1,4 +1,7 @@
-// What must be true of every chapter's attacks. With SHOW_STORIES=1, it prints each story.
+// The tests that every chapter's attacks must pass. An attack is a short script that exposes a
+// mistake in one rule of an exercise, and tells a story of what went wrong. A `Student` writes the
+// exercise: `student(knows)` has the obvious, flawed code, except for the repairs that the attacks
+// in `knows` have taught. So `student(() => true)` is correct. SHOW_STORIES=1 prints each story.
 
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -10,24 +13,34 @@ import { variants } from '../../bugs/variants/variants.ts';
 import type { Student } from './student.ts';
 import { writeExercise } from './student.ts';
 
+/** By rule, the code for each of its todos. */
+type RuleCode = ReturnType<Student>;
+
 /** Some rules' code, the first attack that it loses, and what the story and the first hint say. */
-type Mistake = [code: ReturnType<Student>, attack: string, story: RegExp, hint?: RegExp];
+type Mistake = [code: RuleCode, attack: string, story: RegExp, hint?: RegExp];
 
-/** Makes a solved rule with one slip. */
-export const slipsOf =
-  (student: Student) => (rule: string, right: string | RegExp, wrong: string) => ({
-    [rule]: student(() => true)[rule].map((code) => (code as string).replace(right, wrong)),
-  });
+/**
+ * Returns a function that makes a slip: the student's correct code for a rule, in each of whose
+ * todos `right` is replaced with `wrong`.
+ */
+export function slipsOf(student: Student) {
+  return (rule: string, right: string | RegExp, wrong: string) => {
+    const correctCode = student(() => true)[rule];
+    return { [rule]: correctCode.map((code) => (code as string).replace(right, wrong)) };
+  };
+}
 
-const outcomesOf = (chapter, node, rules = byRule(node)) =>
+/** Plays every attack against a node, and each lost one on to the harm that follows. */
+const playAttacks = (chapter, node, rules = byRule(node)) =>
   chapter.attacks.map((attack) => playOnToHarm(judgeAttack(chapter, attack, node, rules)));
 
+/** What the network did, what the node did, and the harm. It is empty if nothing was lost. */
 export function storyOf({ attack, status, loss }) {
   const text = loss ? `${loss.story.network} ${loss.story.node} ${loss.story.risk}` : '';
-  if (process.env.SHOW_STORIES)
-    console.log(
-      `# ${attack.name} (${status}, ${loss?.kind}, step ${loss?.blamed?.step} of ${loss?.steps.length}): ${text}`,
-    );
+  if (process.env.SHOW_STORIES) {
+    const blame = `step ${loss?.blamed?.step} of ${loss?.steps.length}`;
+    console.log(`# ${attack.name} (${status}, ${loss?.kind}, ${blame}): ${text}`);
+  }
   return text;
 }
 
@@ -35,73 +48,93 @@ export function storyOf({ attack, status, loss }) {
 const maxCharactersOfStory = 290;
 
 /** The attacks that an exercise with this code does not survive. */
-export async function lossesIn(chapter: Chapter, code: ReturnType<Student>) {
+export async function lossesIn(chapter: Chapter, code: RuleCode) {
   const node = await loadExercise(chapter, writeExercise(chapter, code));
-  return outcomesOf(chapter, node, node.byRule()).filter(({ status }) => status !== 'survived');
+  return playAttacks(chapter, node, node.byRule()).filter(({ status }) => status !== 'survived');
 }
 
 export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mistake[]): void {
   const { name, attacks } = chapter;
-  const lossesOf = (code: ReturnType<Student>) => lossesIn(chapter, code);
 
-  test(`every rule that ${name} asks for is attacked, and loses if it never fires`, async (t) => {
-    t.deepEqual(
-      new Set(attacks.map(({ rule }) => rule)),
-      new Set(listGaps(chapter).map(({ rule }) => rule.name)),
-    );
+  test(`the attacks of ${name} target exactly the rules that its exercise asks for`, async (t) => {
+    const attackedRules = new Set(attacks.map(({ rule }) => rule));
+    const assignedRules = new Set(listGaps(chapter).map(({ rule }) => rule.name));
+
+    t.deepEqual(attackedRules, assignedRules);
+  });
+
+  test(`a rule of ${name} that never fires loses each of its attacks`, async (t) => {
+    const never = { name: 'never', holds: () => false };
+
     for (const attack of attacks) {
-      const never = { name: 'never', holds: () => false };
       const node = chapter.node.edited(attack.rule, (rule) => ({ ...rule, conditions: [never] }));
+
       const outcome = judgeAttack(chapter, attack, node, byRule(node));
+
       t.equal(outcome.status, 'lost', `${attack.name}: ${storyOf(outcome)}`);
     }
-    const blank = await lossesOf({});
+  });
+
+  test(`in the untouched exercise of ${name}, every attack reports an unwritten rule`, async (t) => {
+    const losses = await lossesIn(chapter, {});
+
     t.deepEqual(
-      blank.map(({ status }) => status),
+      losses.map(({ status }) => status),
       attacks.map(() => 'unwritten'),
-      'a todo earns nothing',
     );
   });
 
-  test(`our node survives the attacks of ${name}, and no correct variant comes to harm`, async (t) => {
-    t.deepEqual(
-      outcomesOf(chapter, chapter.node)
-        .filter(({ loss }) => loss)
-        .map(storyOf),
-      [],
-    );
-    for (const variant of variants.filter((each) => each.chapter === name && byRule(each.node))) {
-      const lost = outcomesOf(chapter, variant.node).filter(({ status }) => status === 'lost');
-      t.deepEqual(
-        lost.filter(({ loss }) => !loss.story.isOnlySlower).map(storyOf),
-        [],
-        variant.name,
+  test(`our node survives the attacks of ${name}`, async (t) => {
+    const losses = playAttacks(chapter, chapter.node).filter(({ loss }) => loss);
+
+    t.deepEqual(losses.map(storyOf), []);
+  });
+
+  test(`a correct variant of ${name} loses an attack only for being slower`, async (t) => {
+    // A variant is a correct node that differs from ours. Only one with rules can be attacked.
+    const attackable = variants.filter((each) => each.chapter === name && byRule(each.node));
+
+    for (const variant of attackable) {
+      const harmfulLosses = playAttacks(chapter, variant.node).filter(
+        ({ status, loss }) => status === 'lost' && !loss.story.isOnlySlower,
       );
+
+      t.deepEqual(harmfulLosses.map(storyOf), [], variant.name);
     }
   });
 
   test(`a student of ${name} meets the attacks in order, and each repair wins exactly one`, async (t) => {
-    const names = attacks.map((attack) => attack.name);
-    for (let repairs = 0; repairs <= names.length; repairs++) {
-      const losses = await lossesOf(student((attack) => names.slice(0, repairs).includes(attack)));
+    const attackNames = attacks.map((attack) => attack.name);
+
+    for (let repairs = 0; repairs <= attackNames.length; repairs++) {
+      const repaired = attackNames.slice(0, repairs);
+      const code = student((attack) => repaired.includes(attack));
+
+      const losses = await lossesIn(chapter, code);
+
       t.deepEqual(
         losses.map(({ attack }) => attack.name),
-        names.slice(repairs),
+        attackNames.slice(repairs),
       );
-      const [first] = losses;
-      if (!first) continue;
-      const { kind, blamed } = first.loss ?? {};
-      const story = storyOf(first);
+
+      // The student is shown the first loss. It must blame a step, and have a story that fits.
+      const [firstLoss] = losses;
+      if (!firstLoss) continue;
+      const { kind, blamed } = firstLoss.loss ?? {};
+      const story = storyOf(firstLoss);
       t.ok(blamed && kind !== 'error' && story.length <= maxCharactersOfStory, story);
     }
   });
 
-  test(`other mistakes in ${name}, such as a rule that is too strict, get their own story`, async (t) => {
+  test(`each listed mistake in ${name} first loses the expected attack, with its own story`, async (t) => {
+    const solvedRules = student(() => true);
+
     for (const [code, attack, story, hint] of mistakes) {
-      const [first] = await lossesOf({ ...student(() => true), ...code });
-      t.equal(first?.attack.name, attack);
-      if (first) t.match(storyOf(first), story);
-      if (hint) t.match(first?.loss.story.hints?.[0] ?? '', hint);
+      const [firstLoss] = await lossesIn(chapter, { ...solvedRules, ...code });
+
+      t.equal(firstLoss?.attack.name, attack, JSON.stringify(code));
+      if (firstLoss) t.match(storyOf(firstLoss), story);
+      if (hint) t.match(firstLoss?.loss.story.hints?.[0] ?? '', hint);
     }
   });
 }

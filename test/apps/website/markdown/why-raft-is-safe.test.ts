@@ -1,4 +1,7 @@
-// The page "Why Raft is safe": its runs fail as it says, its examples are right, and readers find it.
+// The page "Why Raft is safe" links to runs that fail without some part of Raft, and has worked
+// examples. Most of those runs are myths, which show how a misconception fails. As on the page,
+// logs are written as the terms of their entries: in `1 1, 2, -`, A has two entries from term 1, B
+// has one from term 2, and C has none.
 
 import test from 'tape';
 import { createSectionSearch } from '../../../../apps/website/browser/site-search/find-sections.ts';
@@ -20,68 +23,106 @@ import { longTest } from '../../../tiers.ts';
 const page = readPackageFile(safetyPage.file);
 const nodes = ['A', 'B', 'C'];
 
-/** Also gives the terms in all logs, each time that they change. */
-function replay(node, acts, properties = paperProperties) {
-  const run = new Run(node, { nodes, properties });
-  const termsOf = (id) =>
-    JSON.parse(JSON.stringify(run.stateOf(id).log))
-      .map(({ term }) => term)
-      .join(' ') || '-';
-  const all = acts.map((act) => {
+function formatLog(log) {
+  // In JSON, every kind of log is a plain list of entries.
+  const entries = JSON.parse(JSON.stringify(log));
+  return entries.map(({ term }) => term).join(' ') || '-';
+}
+
+/** Plays these acts. `logHistory` has the logs of all nodes after each act that changes them. */
+function replay(node, acts) {
+  const run = new Run(node, { nodes, properties: paperProperties });
+  const logHistory = [];
+  for (const act of acts) {
     run.act(act);
-    return nodes.map(termsOf).join(', ');
-  });
-  return { run, logs: all.filter((logs, step) => logs !== all[step - 1]) };
+    const logs = nodes.map((id) => formatLog(run.stateOf(id).log)).join(', ');
+    if (logs !== logHistory.at(-1)) logHistory.push(logs);
+  }
+  return { run, logHistory };
 }
 
 test('in each linked myth, the logs end as the page says, and a leader lacks a committed entry', (t) => {
+  // `lastLogs` is the end of the history of the logs.
   const endings = {
-    'minority-goes-on-writing': ['B', '1, 2, 2'],
-    'always-cut-after-prev': ['B', '1, -, 1', '1, -, -'],
-    'highest-term-wins': ['B', '1, -, 1'],
-    'longest-log-leads': ['A', '1 1, 2, 2'],
-    'majority-means-committed': ['B', '1, 2, 1'],
+    'minority-goes-on-writing': { leader: 'B', lastLogs: ['1, 2, 2'] },
+    // The page says that a late heartbeat erases the entry, which takes two states to show.
+    'always-cut-after-prev': { leader: 'B', lastLogs: ['1, -, 1', '1, -, -'] },
+    'highest-term-wins': { leader: 'B', lastLogs: ['1, -, 1'] },
+    'longest-log-leads': { leader: 'A', lastLogs: ['1 1, 2, 2'] },
+    'majority-means-committed': { leader: 'B', lastLogs: ['1, 2, 1'] },
   };
-  t.deepEqual(page.match(/(?<=myths\/)[\w-]+/g), Object.keys(endings));
-  for (const [name, [winner, ...ending]] of Object.entries(endings)) {
+
+  // A link ends in "traces/myths/highest-term-wins.md".
+  const linkedMyths = page.match(/(?<=myths\/)[\w-]+/g);
+  t.deepEqual(linkedMyths, Object.keys(endings), 'the table above has every linked myth');
+
+  for (const [name, { leader, lastLogs }] of Object.entries(endings)) {
     const myth = variantMyths.find((each) => each.name === name);
-    const { run, logs } = replay(
-      myth.node,
-      readMythTrace(myth).steps.map(({ act }) => act),
-    );
+    const acts = readMythTrace(myth).steps.map(({ act }) => act);
+
+    const { run, logHistory } = replay(myth.node, acts);
+
     t.equal(run.violation?.property, 'Leader Completeness', name);
-    t.equal(run.stateOf(winner).role, 'leader');
-    t.deepEqual(logs.slice(-ending.length), ending);
+    t.equal(run.stateOf(leader).role, 'leader', name);
+    t.deepEqual(logHistory.slice(-lastLogs.length), lastLogs, name);
   }
   t.end();
 });
 
 test('without refuse-stale-leader, an old leader overwrites a committed entry, and a later leader lacks it', (t) => {
-  const [[, name, rule], ...others] = page.matchAll(/([\w-]+)\/what-breaks\.md#([\w-]+)/g);
-  const chapter = chapterNamed(name);
+  // The link ends in "05-conflict-backoff/what-breaks.md#refuse-stale-leader".
+  const [link, ...otherLinks] = page.matchAll(/([\w-]+)\/what-breaks\.md#([\w-]+)/g);
+  const [, chapterName, rule] = link;
+  const chapter = chapterNamed(chapterName);
+  // A finding is the stored run that fails without that rule.
   const finding = readKnownFindings(chapter).find((each) => each.rule === rule);
-  const { run, logs } = replay(buildNodesForMissingPart(chapter, finding).node, finding.acts);
+  const { node } = buildNodesForMissingPart(chapter, finding);
+
+  const { run, logHistory } = replay(node, finding.acts);
+
   t.equal(run.violation?.property, 'Leader Completeness');
-  t.deepEqual(logs.slice(-2), ['2, 2, 1', '2, 1, 1']);
-  t.deepEqual(others, []);
+  t.deepEqual(logHistory.slice(-2), ['2, 2, 1', '2, 1, 1'], "B's entry of term 2 is overwritten");
+  t.deepEqual(otherLinks, [], 'the page has no other such link, which would go untested');
   t.end();
 });
+
+/** Returns who can win and the last safe index, as in `AB 1`, or why the logs can't occur. */
+function solveExample(text) {
+  const { possible, votes, safeUpTo } = analyzeLogPuzzle(parseLogs(text).logs);
+  if (possible.answer !== 'possible') return possible.reason.kind;
+
+  const winners = votes.map(({ canWin }, node) => (canWin ? nodeLetter(node) : '')).join('');
+  return `${winners} ${safeUpTo}`;
+}
 
 test('the worked examples have the winners and the safe entries that the page gives', (t) => {
-  const answers = page.match(/(?<=`)\d[\d ]*,[-\d, ]+(?=`)/g).map((text) => {
-    const { possible, votes, safeUpTo } = analyzeLogPuzzle(parseLogs(text).logs);
-    const winners = votes.map(({ canWin }, node) => (canWin ? nodeLetter(node) : '')).join('');
-    return possible.answer === 'possible' ? `${winners} ${safeUpTo}` : possible.reason.kind;
-  });
-  t.deepEqual(answers, ['ABCE 1', 'AB 1', 'ABC 1', 'log-matching', 'BC 2', 'ABC 0']);
+  // An example is a list of logs in backticks, such as `1, 1, -`.
+  const examples = page.match(/(?<=`)\d[\d ]*,[-\d, ]+(?=`)/g);
+
+  t.deepEqual(examples.map(solveExample), [
+    'ABCE 1', // 1 2 4, 1 2, 1 2, 1, 1 3
+    'AB 1', // 1, 1, -
+    'ABC 1', // 1, 1, 1
+    'log-matching', // 1 1 3, 1 2 3, 1
+    'BC 2', // 1 1 1 1, 1 2, 1 2 2
+    'ABC 0', // 1 1 4, 1 3, 1 3, 2, -
+  ]);
   t.end();
 });
 
-longTest('the page is between lessons 6 and 7, and the search finds it', (t) => {
+longTest('lesson 6 links forward to the page, and lesson 7 links back to it', (t) => {
   t.match(readPackageFile('chapters/06-partitions/README.md'), /\[Why Raft is safe →\]/);
   t.match(readPackageFile('chapters/07-prevote/README.md'), /\[← Why Raft is safe\]/);
+  t.end();
+});
+
+longTest("the site's search puts the page first for its topics", (t) => {
   const search = createSectionSearch(buildSiteSearchEntries());
-  for (const query of ['safety proof', 'practice', 'safe vs committed'])
-    t.match(search(query)[0].address, /why-raft-is-safe\.html/, query);
+
+  for (const query of ['safety proof', 'practice', 'safe vs committed']) {
+    const [bestResult] = search(query);
+
+    t.match(bestResult.address, /why-raft-is-safe\.html/, query);
+  }
   t.end();
 });
