@@ -1,4 +1,7 @@
-// What is said about a trace is what the trace shows: no invented cause, and no false alarm.
+// The checker of etcd traces (a line of JSON for each event in etcd's Raft library) says why each
+// election began, and which properties are broken. It must invent no cause and raise no false
+// alarm, also if it has to merge the files of several nodes. It calls node 1 "N1".
+// 'killed', 'split', and 'two-leaders' are recorded traces in docs/etcd-logs.
 
 import test from 'tape';
 import { checkEtcdTraces } from '../../../apps/etcd-logs/merge.ts';
@@ -9,204 +12,234 @@ import { buildTraceFromKeyEvents } from '../../../apps/etcd-logs/trace.ts';
 import { judgeLogLines, readLogLines, toLineSource, summaryToText } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
-interface More {
-  readonly log?: number;
-  readonly commit?: number;
-  readonly voters?: string;
-  readonly msg?: object;
+/** A line of a trace. `log` is the node's last index, and `msg` is what it sends or receives. */
+function event(nodeId, name, role, term, { log = 0, commit = 0, voters = '1 2 3', msg } = {}) {
+  const state = { term, vote: role === 'Follower' ? '0' : `${nodeId}`, commit };
+  const conf = [voters.split(' '), []];
+  return JSON.stringify({ name, nid: `${nodeId}`, role: `State${role}`, state, log, conf, msg });
 }
 
-const event = (nid: number, name: string, role: string, term: number, more: More = {}) => {
-  const { log = 0, commit = 0, voters = '1 2 3', msg } = more;
-  const state = { term, vote: role === 'Follower' ? '0' : `${nid}`, commit };
-  const conf = [voters.split(' '), []];
-  return JSON.stringify({ name, nid: `${nid}`, role: `State${role}`, state, log, conf, msg });
-};
-
-const message = (type: string, from: number, to: number, term: number, more = {}) => ({
-  msg: {
-    type,
-    term,
-    from: `${from}`,
-    to: `${to}`,
-    entries: 0,
-    logTerm: 0,
-    index: 0,
-    commit: 0,
-    reject: false,
-    ...more,
-  },
+const message = (type, { from, to, term, ...fields }) => ({
+  type,
+  term,
+  from: `${from}`,
+  to: `${to}`,
+  entries: 0,
+  logTerm: 0,
+  index: 0,
+  commit: 0,
+  reject: false,
+  ...fields,
 });
 
-const stands = (nid: number, term: number, more?: More) =>
-  event(nid, 'BecomeCandidate', 'Candidate', term, more);
-const wins = (nid: number, term: number, more?: More) =>
-  event(nid, 'BecomeLeader', 'Leader', term, more);
+const becomesCandidate = (nodeId, { term, voters }) =>
+  event(nodeId, 'BecomeCandidate', 'Candidate', term, { voters });
 
-/** N1 leads term 1, and N2 hears from it in line 5. */
-const beginning = [
+const becomesLeader = (nodeId, { term, voters }) =>
+  event(nodeId, 'BecomeLeader', 'Leader', term, { voters });
+
+const heartbeat = message('MsgHeartbeat', { from: 1, to: 2, term: 1 });
+
+/** Five lines: N1 wins term 1, and sends a heartbeat in line 4, which N2 receives in line 5. */
+const firstTerm = [
   event(1, 'InitState', 'Follower', 0),
-  stands(1, 1),
-  wins(1, 1),
-  event(1, 'SendAppendEntriesRequest', 'Leader', 1, message('MsgHeartbeat', 1, 2, 1)),
-  event(2, 'ReceiveAppendEntriesRequest', 'Follower', 1, message('MsgHeartbeat', 1, 2, 1)),
+  becomesCandidate(1, { term: 1 }),
+  becomesLeader(1, { term: 1 }),
+  event(1, 'SendAppendEntriesRequest', 'Leader', 1, { msg: heartbeat }),
+  event(2, 'ReceiveAppendEntriesRequest', 'Follower', 1, { msg: heartbeat }),
 ];
 
-async function whyAfter(...lines: string[]) {
-  const { timeline } = await judgeLogLines([...beginning, ...lines]);
-  return timeline.leaderships.map((reign) => timeline.describeElectionCause(reign)).at(-1) ?? '';
+/** Checks `firstTerm` followed by these lines, and returns the cause of the last election. */
+async function explainLastElection(lines) {
+  const { timeline } = await judgeLogLines([...firstTerm, ...lines]);
+  const causes = timeline.leaderships.map((each) => timeline.describeElectionCause(each));
+  return causes.at(-1) ?? '';
 }
 
-test('a leader without events during an election was silent', async (t) => {
-  t.equal(
-    await whyAfter(stands(2, 2), wins(2, 2), event(1, 'Ready', 'Leader', 1)),
-    'N1 was silent: the log has no events from it between line 4 and line 8',
-  );
-  t.equal(
-    await whyAfter(stands(2, 2), wins(2, 2)),
-    'N1 was silent: the log has no events from it after line 4',
-  );
+async function listBrokenProperties(lines) {
+  const { violations } = await judgeLogLines(lines);
+  return [...violations.keys()];
+}
+
+test('a leader without events during the next election is called silent', async (t) => {
+  const election = [becomesCandidate(2, { term: 2 }), becomesLeader(2, { term: 2 })];
+
+  const ifItReturns = await explainLastElection([...election, event(1, 'Ready', 'Leader', 1)]);
+  const ifItStaysAway = await explainLastElection(election);
+
+  t.equal(ifItReturns, 'N1 was silent: the log has no events from it between line 4 and line 8');
+  t.equal(ifItStaysAway, 'N1 was silent: the log has no events from it after line 4');
 });
 
-test('a leader that votes for its successor is said to have done just that', async (t) => {
-  const votes = event(1, 'SendRequestVoteResponse', 'Follower', 2, message('MsgVoteResp', 1, 2, 2));
-  t.match(
-    await whyAfter(stands(2, 2), votes, wins(2, 2)),
-    /while N1 was running, and N1 voted for N2/,
-  );
+test('a leader that votes for its successor is said to have been running', async (t) => {
+  const vote = message('MsgVoteResp', { from: 1, to: 2, term: 2 });
+
+  const cause = await explainLastElection([
+    becomesCandidate(2, { term: 2 }),
+    event(1, 'SendRequestVoteResponse', 'Follower', 2, { msg: vote }),
+    becomesLeader(2, { term: 2 }),
+  ]);
+
+  t.match(cause, /while N1 was running, and N1 voted for N2/);
 });
 
-test('a leader that was removed is not said to have stopped', async (t) => {
-  const rest = { voters: '2 3' };
-  t.equal(
-    await whyAfter(stands(2, 2, rest), wins(2, 2, rest)),
-    'N1 had been removed from the voters',
-  );
+test('a leader that is no longer a voter is said to have been removed', async (t) => {
+  const cause = await explainLastElection([
+    becomesCandidate(2, { term: 2, voters: '2 3' }),
+    becomesLeader(2, { term: 2, voters: '2 3' }),
+  ]);
+
+  t.equal(cause, 'N1 had been removed from the voters');
 });
 
-test('a leader that loses its majority and wins again is known to have led', async (t) => {
-  const why = await whyAfter(event(1, 'BecomeFollower', 'Follower', 1), stands(1, 2), wins(1, 2));
-  t.match(why, /^N1 had led until line 6/);
+test('a leader that steps down and wins again is said to have led before', async (t) => {
+  const cause = await explainLastElection([
+    event(1, 'BecomeFollower', 'Follower', 1), // line 6
+    becomesCandidate(1, { term: 2 }),
+    becomesLeader(1, { term: 2 }),
+  ]);
+
+  t.match(cause, /^N1 had led until line 6/);
 });
 
-test('a snapshot counts with its index in either field', async (t) => {
+test('a follower may commit a snapshot whose index is in `entries` or in `index`', async (t) => {
+  // Traces differ in which of the two fields they use.
   for (const field of ['entries', 'index']) {
-    const { violations } = await judgeLogLines([
-      event(
-        2,
-        'ReceiveAppendEntriesRequest',
-        'Follower',
-        1,
-        message('MsgSnap', 1, 2, 1, { [field]: 4 }),
-      ),
+    const snapshot = message('MsgSnap', { from: 1, to: 2, term: 1, [field]: 4 });
+
+    const broken = await listBrokenProperties([
+      event(2, 'ReceiveAppendEntriesRequest', 'Follower', 1, { msg: snapshot }),
       event(2, 'Ready', 'Follower', 1, { log: 4, commit: 4 }),
     ]);
-    t.deepEqual([...violations.keys()], [], field);
+
+    t.deepEqual(broken, [], field);
   }
 });
 
+/** The details of an event in which N2 tells N1 that it has stored three entries. */
+const storedThree = { log: 3, msg: message('MsgAppResp', { from: 2, to: 1, term: 1, index: 3 }) };
+
 test('only a node that was removed may come back with an empty disk', async (t) => {
-  const stored = { log: 3, ...message('MsgAppResp', 2, 1, 1, { index: 3 }) };
-  const broken = async (voters: string) => {
-    const { violations } = await judgeLogLines([
-      event(2, 'SendAppendEntriesResponse', 'Follower', 1, stored),
-      event(1, 'ReceiveAppendEntriesResponse', 'Leader', 1, stored),
-      event(1, 'Ready', 'Leader', 1, { log: 3, voters }),
-      event(1, 'Ready', 'Leader', 1, { log: 3 }),
-      event(2, 'InitState', 'Follower', 0),
-      event(2, 'BecomeFollower', 'Follower', 0),
-    ]);
-    return [...violations.keys()];
-  };
-  t.deepEqual(await broken('1 3'), []);
-  t.deepEqual(await broken('1 2 3'), ['A node restarts from its disk']);
+  const restartEmpty = ({ votersMeanwhile }) => [
+    event(2, 'SendAppendEntriesResponse', 'Follower', 1, storedThree),
+    event(1, 'ReceiveAppendEntriesResponse', 'Leader', 1, storedThree),
+    event(1, 'Ready', 'Leader', 1, { log: 3, voters: votersMeanwhile }),
+    event(1, 'Ready', 'Leader', 1, { log: 3, voters: '1 2 3' }),
+    // N2 starts again, with term 0 and no entries.
+    event(2, 'InitState', 'Follower', 0),
+    event(2, 'BecomeFollower', 'Follower', 0),
+  ];
+
+  const ifRemoved = await listBrokenProperties(restartEmpty({ votersMeanwhile: '1 3' }));
+  const ifNotRemoved = await listBrokenProperties(restartEmpty({ votersMeanwhile: '1 2 3' }));
+
+  t.deepEqual(ifRemoved, []);
+  t.deepEqual(ifNotRemoved, ['A node restarts from its disk']);
 });
 
-test('a page shows a split network that a node joins later', async (t) => {
-  const story = new KeyEventCollector();
-  const report = await judgeLogLines(
-    [...readLogLines('split'), event(6, 'InitState', 'Follower', 0)],
-    story,
-  );
-  t.match(renderLogReportPage('log', [], buildTraceFromKeyEvents(story, report, 'log')), /<svg/);
+test('the page has a diagram even if a new node appears after a network split', async (t) => {
+  const lines = [...readLogLines('split'), event(6, 'InitState', 'Follower', 0)];
+  const collector = new KeyEventCollector();
+
+  const report = await judgeLogLines(lines, collector);
+  const page = renderLogReportPage('log', [], buildTraceFromKeyEvents(collector, report, 'log'));
+
+  t.match(page, /<svg/);
 });
 
-test("zap's console format is read, and its other lines are no damage", async (t) => {
+test("events are read in the console format of zap, etcd's logger, amid other lines", async (t) => {
   const prefix = '2030-05-06T07:08:09.000Z\tDEBUG\tmain.go:1\t';
-  const report = await judgeLogLines([
-    `${prefix}hello`,
-    ...beginning.map((line) => `${prefix}trace\t{"event": ${line}}`),
-  ]);
-  t.deepEqual([report.events, report.unreadableCount], [5, 0]);
+  const eventLines = firstTerm.map((line) => `${prefix}trace\t{"event": ${line}}`);
+
+  const report = await judgeLogLines([`${prefix}hello`, ...eventLines]);
+
+  t.deepEqual([report.events, report.unreadableCount], [5, 0], 'five events, no unreadable line');
 });
 
-/** A recorded log as each node would have written it by itself. */
-function byNode(name: string, hasTimes: boolean): string[][] {
-  const files = new Map<string, string[]>();
-  readLogLines(name).forEach((line, index) => {
-    const { event: each }: { event: { nid: string } } = JSON.parse(line);
-    const text = JSON.stringify({ ts: hasTimes ? 1.9e9 + index / 1000 : undefined, event: each });
-    files.set(each.nid, [...(files.get(each.nid) ?? []), text]);
-  });
-  return [...files.keys()].sort().map((nid) => files.get(nid) ?? []);
+/** Splits a recorded trace into a file for each node, N1's first. Timestamps are 1 ms apart. */
+function splitByNode(name, { hasTimes }) {
+  const linesByNode = new Map();
+  for (const [index, line] of readLogLines(name).entries()) {
+    const recorded = JSON.parse(line).event;
+    const epochSeconds = 1.9e9 + index / 1000;
+    const text = JSON.stringify({ ts: hasTimes ? epochSeconds : undefined, event: recorded });
+    linesByNode.set(recorded.nid, [...(linesByNode.get(recorded.nid) ?? []), text]);
+  }
+  return [...linesByNode.keys()].sort().map((nodeId) => linesByNode.get(nodeId));
 }
 
-async function told(files: readonly (readonly string[])[]) {
-  const { report } = await checkEtcdTraces(
-    files.map((lines, index) => toLineSource(`n${index + 1}`, lines)),
-    true,
-  );
+/** Checks files with these lines together, under the names n1, n2, and so on. */
+async function summarizeFiles(files) {
+  const sources = files.map((lines, index) => toLineSource(`n${index + 1}`, lines));
+  const { report } = await checkEtcdTraces(sources, true);
   return summaryToText(summarizeEtcdTraces(report));
 }
 
-test('the files of several nodes are merged, and lines keep their own numbers', async (t) => {
-  const files = byNode('killed', true);
-  const line = (files[1]?.findIndex((each) => each.includes('BecomeLeader')) ?? 0) + 1;
-  const text = await told(files);
-  t.match(text, new RegExp(`term 2 N2 leads from line ${line} of n2`));
-  t.match(text, /N1 was down: it did nothing after line \d+ of n1/);
+test('the files of several nodes are merged, and each is cited by its own line numbers', async (t) => {
+  const files = splitByNode('killed', { hasTimes: true });
+  const lineOfWin = files[1].findIndex((line) => line.includes('BecomeLeader')) + 1;
+
+  const summary = await summarizeFiles(files);
+
+  t.match(summary, new RegExp(`term 2 N2 leads from line ${lineOfWin} of n2`));
+  // "N1 was down: it did nothing after line 263 of n1 until it restarted at line 264 of n1."
+  t.match(summary, /N1 was down: it did nothing after line \d+ of n1/);
 });
 
-longTest('files that were joined are merged too', async (t) => {
-  const text = await told([byNode('split', true).flat()]);
-  t.match(text, /term 1 N4[^]*term 2 N3.*\nWhy: N4 was cut off from N3: 12 of its messages/);
-  t.doesNotMatch(text, /Broken/);
+longTest("a file that has one node's lines after another's is put in order", async (t) => {
+  const concatenated = splitByNode('split', { hasTimes: true }).flat();
+
+  const summary = await summarizeFiles([concatenated]);
+
+  // term 1 N4 leads from line 1440, …
+  // term 2 N3 leads from line …, elected by N1 N2 N3
+  // Why: N4 was cut off from N3: 12 of its messages did not arrive after line 807.
+  t.match(summary, /term 1 N4[^]*term 2 N3.*\nWhy: N4 was cut off from N3: 12 of its messages/);
+  t.doesNotMatch(summary, /Broken/);
 });
 
-longTest('without times, merged files are still checked, and causes are unknown', async (t) => {
+longTest('files without timestamps raise no false alarm, but causes are unknown', async (t) => {
   for (const name of ['killed', 'split']) {
-    const text = await told(byNode(name, false));
-    t.match(text, /Why: unknown, because no timestamps/, name);
-    t.doesNotMatch(text, /Broken/, name);
+    const summary = await summarizeFiles(splitByNode(name, { hasTimes: false }));
+
+    t.match(summary, /Why: unknown, because no timestamps/, name);
+    t.doesNotMatch(summary, /Broken/, name);
   }
-  t.match(await told(byNode('two-leaders', false)), /Broken: Election Safety/);
 });
 
-test('the log of one node does not tell what another one did', async (t) => {
-  t.match(
-    await told(byNode('killed', true).slice(1, 2)),
-    /Why: unknown, because the log has no events from N1/,
-  );
+longTest('two leaders of one term are found in files without timestamps', async (t) => {
+  const summary = await summarizeFiles(splitByNode('two-leaders', { hasTimes: false }));
+
+  t.match(summary, /Broken: Election Safety/);
 });
 
-test('two runs of the same nodes are not merged', async (t) => {
-  t.match(
-    await told([readLogLines('killed'), readLogLines('split')]).catch(String),
-    /both have events from node N\d/,
-  );
+test("with only the new leader's file, the cause of its election is unknown", async (t) => {
+  const fileOfN2 = splitByNode('killed', { hasTimes: true })[1];
+
+  const summary = await summarizeFiles([fileOfN2]);
+
+  t.match(summary, /Why: unknown, because the log has no events from N1/);
 });
 
-test('without times, a node that comes back empty may have been removed meanwhile', async (t) => {
-  const stored = { log: 3, ...message('MsgAppResp', 2, 1, 1, { index: 3 }) };
-  const text = await told([
-    [
-      event(1, 'ReceiveAppendEntriesResponse', 'Leader', 1, stored),
-      event(1, 'Ready', 'Leader', 1, { log: 3, voters: '1 3' }),
-    ],
-    [
-      event(2, 'SendAppendEntriesResponse', 'Follower', 1, stored),
-      event(2, 'InitState', 'Follower', 0),
-    ],
-  ]);
-  t.doesNotMatch(text, /Broken/);
+test('two files from different runs of the same nodes are refused', async (t) => {
+  const error = await summarizeFiles([readLogLines('killed'), readLogLines('split')]).catch(String);
+
+  // "The files n1 and n2 both have events from node N1, and no timestamps show that …"
+  t.match(error, /both have events from node N\d/);
+});
+
+test('without timestamps, a node that restarts empty is excused by a removal at any time', async (t) => {
+  // Nothing shows whether N1 removes N2 before or after N2 restarts.
+  const fileOfN1 = [
+    event(1, 'ReceiveAppendEntriesResponse', 'Leader', 1, storedThree),
+    event(1, 'Ready', 'Leader', 1, { log: 3, voters: '1 3' }),
+  ];
+  const fileOfN2 = [
+    event(2, 'SendAppendEntriesResponse', 'Follower', 1, storedThree),
+    event(2, 'InitState', 'Follower', 0),
+  ];
+
+  const summary = await summarizeFiles([fileOfN1, fileOfN2]);
+
+  t.doesNotMatch(summary, /Broken/);
 });

@@ -1,44 +1,50 @@
-// Logs of etcd's Raft library: what breaks a property is found, and nothing else is.
+// The checker of etcd traces (a line of JSON for each event in etcd's Raft library) finds what
+// breaks a property of Raft, and nothing else. The inputs are the recorded traces in
+// docs/etcd-logs, so the expected nodes and line numbers are facts about those files.
 
 import test from 'tape';
-import type { LogCheckReport } from '../../../apps/etcd-logs/check-trace.ts';
 import { summarizeEtcdTraces } from '../../../apps/etcd-logs/summary.ts';
 import { judgeLogLines, readLogLines } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
-const broken = ({ violations }: LogCheckReport): readonly string[] =>
+const listViolations = ({ violations }) =>
   [...violations.values()].map(
     ({ property, earlier, later }) =>
       `${property}: line ${earlier.step}: ${earlier.says}; line ${later.step}: ${later.says}`,
   );
 
-const leadersIn = ({ timeline }: LogCheckReport): readonly string[] =>
-  timeline.leaderships.map(
-    (reign) =>
-      `${reign.leader.term} ${reign.leader.node}: ${timeline.describeElectionCause(reign)}`,
-  );
+/** For each leader: "<term> <node>: <why its election began>". */
+const listLeaders = ({ timeline }) =>
+  timeline.leaderships.map((leadership) => {
+    const { term, node } = leadership.leader;
+    return `${term} ${node}: ${timeline.describeElectionCause(leadership)}`;
+  });
 
-test('a leader that is killed is followed by another one', async (t) => {
+test('a killed leader breaks nothing, and is named as the cause of the next election', async (t) => {
   const report = await judgeLogLines(readLogLines('killed'));
-  t.deepEqual(broken(report), []);
-  t.deepEqual(leadersIn(report), [
+
+  t.deepEqual(listViolations(report), []);
+  t.deepEqual(listLeaders(report), [
     '1 N1: N1 had not heard from any leader',
     '2 N2: N1 was down: it did nothing after line 549 until it restarted at line 884',
   ]);
 });
 
-test('a leader that is cut off is followed by another one', async (t) => {
+test('a network split breaks nothing, and is named as the cause of the next election', async (t) => {
   const report = await judgeLogLines(readLogLines('split'));
-  t.deepEqual(broken(report), []);
+
+  t.deepEqual(listViolations(report), []);
   t.equal(
-    leadersIn(report)[1],
+    listLeaders(report)[1],
     '2 N3: N4 was cut off from N3: 12 of its messages did not arrive after line 938',
   );
 });
 
-test('two leaders of one term are found, and the vote that led to them', async (t) => {
+test('two leaders of one term are reported first, and then the double vote behind them', async (t) => {
   const report = await judgeLogLines(readLogLines('two-leaders'));
+
   const [first, second] = summarizeEtcdTraces(report);
+
   t.equal(first?.heading, 'Broken: Election Safety (§5.2, Fig. 3)');
   t.deepEqual(first?.lines, [
     ['line 59', 'N3 leads term 1'],
@@ -47,29 +53,51 @@ test('two leaders of one term are found, and the vote that led to them', async (
   t.equal(second?.heading, 'Also broken: One vote per term (§5.2, Fig. 2 votedFor)');
 });
 
-test('a leader whose votes were refused is found', async (t) => {
-  const refused = (line: string) => line.replace('"reject":false', '"reject":true');
-  const lines = readLogLines('killed').map((line, index) => (index < 23 ? refused(line) : line));
-  t.ok((await judgeLogLines(lines)).violations.has('A leader has a majority'));
+test('a node that becomes leader although the voters rejected it is reported', async (t) => {
+  // All three nodes send their votes for N1 within the first 23 lines. N1 wins in line 25.
+  const lines = readLogLines('killed').map((line, index) =>
+    index < 23 ? line.replace('"reject":false', '"reject":true') : line,
+  );
+
+  const { violations } = await judgeLogLines(lines);
+
+  t.ok(violations.has('A leader has a majority'));
 });
 
-longTest('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
-  const lines = readLogLines('split');
-  const damaged = lines.flatMap((line, index) =>
-    index % 50 === 7 ? [line.slice(0, 60)] : index % 50 === 20 ? [] : [line],
-  );
+longTest('truncated and missing lines are counted, and raise no false alarm', async (t) => {
+  // In each block of 50 lines, the 8th is truncated and the 21st is dropped. The trace has 2,373
+  // lines, so that makes 48 of each.
+  const damaged = readLogLines('split').flatMap((line, index) => {
+    if (index % 50 === 7) return [line.slice(0, 60)];
+    if (index % 50 === 20) return [];
+    return [line];
+  });
+
   const report = await judgeLogLines(damaged);
-  t.deepEqual(broken(report), []);
-  t.deepEqual(
-    report.timeline.leaderships.map(({ leader }) => leader.node),
-    ['N4', 'N3'],
-  );
+
+  const leaders = report.timeline.leaderships.map(({ leader }) => leader.node);
+  t.deepEqual(listViolations(report), []);
+  t.deepEqual(leaders, ['N4', 'N3']);
   t.equal(report.unreadableCount, 48);
   t.equal(report.unreadable[0]?.line, 8);
-  t.ok(report.gaps >= 47, `${report.gaps} gaps`);
+  t.ok(report.gaps >= 47, `at most one dropped line goes unnoticed: ${report.gaps} gaps`);
+});
+
+longTest('a trace without the replies to AppendEntries raises no false alarm', async (t) => {
   // Without these lines, the leader seems to commit what nobody has acknowledged.
-  const silent = lines.filter((line) => !line.includes('"ReceiveAppendEntriesResponse"'));
-  t.deepEqual(broken(await judgeLogLines(silent)), []);
-  const found = await judgeLogLines(readLogLines('two-leaders').filter((_, index) => index !== 5));
-  t.ok(found.violations.has('Election Safety'));
+  const lines = readLogLines('split').filter(
+    (line) => !line.includes('"ReceiveAppendEntriesResponse"'),
+  );
+
+  const report = await judgeLogLines(lines);
+
+  t.deepEqual(listViolations(report), []);
+});
+
+longTest('two leaders of one term are found although an earlier line is missing', async (t) => {
+  const lines = readLogLines('two-leaders').toSpliced(5, 1);
+
+  const { violations } = await judgeLogLines(lines);
+
+  t.ok(violations.has('Election Safety'));
 });

@@ -1,4 +1,5 @@
-// The recorded logs that the tests read.
+// Helpers for the tests of apps/etcd-logs, which reads two kinds of log. A trace has a line of JSON
+// for each event in etcd's Raft library. An ordinary log is what an etcd server prints by default.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,35 +14,40 @@ import type { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
 import { packageRoot } from '../../../lib/root.ts';
 
+/** Reads one of the traces that were recorded in docs/etcd-logs, such as 'killed' or 'split'. */
 export const readLogLines = (name: string): readonly string[] =>
   gunzipSync(readFileSync(join(packageRoot, `docs/etcd-logs/${name}.ndjson.gz`)))
     .toString()
     .trimEnd()
     .split('\n');
 
-async function* atOnce(lines: readonly string[]) {
+/** The code under test reads lines in batches. */
+async function* asOneBatch(lines: readonly string[]) {
   yield lines;
 }
 
-/** What a log shows that has these lines. */
+/** Checks the lines of a trace. A `collector` gathers the events that are worth showing. */
 export const judgeLogLines = (
   lines: readonly string[],
-  story?: KeyEventCollector,
-): Promise<LogCheckReport> => checkEventLog(atOnce(lines), createEtcdTraceReader(), story);
+  collector?: KeyEventCollector,
+): Promise<LogCheckReport> => checkEventLog(asOneBatch(lines), createEtcdTraceReader(), collector);
 
-/** A file that has these lines. */
+/** Stands in for a file with this name and these lines. */
 export const toLineSource = (name: string, lines: readonly string[]): LineSource => ({
   name,
-  lines: () => atOnce(lines),
+  lines: () => asOneBatch(lines),
 });
 
-/** A summary as plain text, a line for each of its lines. */
+/** Formats a summary as plain text, without wrapping. A space separates a line from its label. */
 export const summaryToText = (summary: readonly SummarySection[]): string =>
   summary
     .flatMap(({ heading, lines }) => [heading, ...lines.map((each) => each.join(' ').trim())])
     .join('\n');
 
-/** The summary of ordinary logs with these lines. In place of a link, it names the topic. */
+/**
+ * Summarizes ordinary logs as plain text. Each argument has the lines of one file, and the files
+ * are named m0, m1, and so on. A link to a lesson becomes a line such as "lesson slow disk".
+ */
 export async function describeServerLogs(...files: (readonly string[])[]): Promise<string> {
   const logs = await readServerLogs(files.map((lines, index) => toLineSource(`m${index}`, lines)));
   return summaryToText(summarizeServerLogs(logs, (topic) => ['lesson', topic]));

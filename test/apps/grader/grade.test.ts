@@ -1,4 +1,6 @@
-// What the jobs of a submission come to: a second attempt if the clock stops one, and the notes of the report.
+// `gradeSubmission` gives jobs to workers, to check a submission's types and to run its tests, and
+// turns their answers into a report. Most tests here fake those answers. A job that exceeds a limit
+// on wall-clock time may only have met a busy machine, so it is repeated alone (`isAlone`).
 
 import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -27,132 +29,177 @@ import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const allPassed = listGradedTests(roles).map((each) => buildPassingResult(roles, each));
-const byClock = { stopped: 'grading timed out', wasTooSlow: true };
-const saysClock = /result\s+depends\s+on\s+the\s+speed\s+of\s+the\s+machine|\(the clock decided\)/;
 
-const looping = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
+// These are answers that a worker may give.
+const passed = { results: allPassed };
+const passedButTooSlow = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
+const timedOut = { stopped: 'grading timed out', wasTooSlow: true };
+const outOfMemory = { stopped: 'grading ran out of memory' };
+
+/**
+ * Matches "This result depends on the speed of the machine", however it is wrapped, or the mark
+ * "(the clock decided)" after the name of a test.
+ */
+const clockWarning =
+  /result\s+depends\s+on\s+the\s+speed\s+of\s+the\s+machine|\(the clock decided\)/;
+
+/** A node whose `step` never returns. That matters only if a job is really run. */
+const loopingNode = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
 export function step() { for (;;); }`;
 
-/** The report on a looping node, if `run` does its jobs. */
-async function reportBy(run, skipTypes = true, listener = {}) {
-  const file = join(createFolderWith({ 'raft.ts': looping }), 'raft.ts');
+/** Grades `loopingNode` for chapter 1, with `answerJob` in place of the workers. */
+async function gradeWith(answerJob, options = {}) {
+  const file = join(createFolderWith({ 'raft.ts': loopingNode }), 'raft.ts');
   const submission = await openSubmissionAtPath(file, { chapters: [roles] });
   const course = await loadCourse(undefined, [roles]);
   return gradeSubmission(submission, {
     course,
     seed: 1,
-    skipTypes,
-    ...listener,
-    workers: { run: async (job) => run(job) },
+    skipTypes: true,
+    ...options,
+    workers: { run: async (job) => answerJob(job) },
   });
 }
 
-test('after the clock has stopped a job, only a second attempt alone counts', async (t) => {
-  const report = await reportBy(({ isAlone }) => (isAlone ? { results: allPassed } : byClock));
+/** The notes in this report's row of a class's gradebook. */
+const gradebookNotesOf = (report) => buildGradebookRow('ada', 1, report, []).notes.join();
+
+test('a job that times out, but passes alone, passes without a warning', async (t) => {
+  const report = await gradeWith(({ isAlone }) => (isAlone ? passed : timedOut));
+
   t.ok(report.tests.every(isPassed));
-  for (const { write } of Object.values(reportFormats)) t.doesNotMatch(write(report), saysClock);
+  for (const [format, { write }] of Object.entries(reportFormats)) {
+    t.doesNotMatch(write(report), clockWarning, format);
+  }
 });
 
-test('any other limit gives no second attempt, and no points', async (t) => {
-  const { tests } = await reportBy(({ isAlone }) =>
-    isAlone ? { results: allPassed } : { stopped: 'grading ran out of memory' },
-  );
+test('a job that runs out of memory gets no second attempt, and no points', async (t) => {
+  const { tests } = await gradeWith(({ isAlone }) => (isAlone ? passed : outOfMemory));
+
   t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('memory')));
 });
 
-longTest('if the clock stops it again, every format says that the clock decided', async (t) => {
+longTest('if a job is too slow even alone, every format warns about the clock', async (t) => {
+  // Each reading of the clock advances it by 200 ms, so the real job reaches its limit quickly.
   fakeClock(t).msPerLook = 200;
-  const underLoad = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
-  for (const run of [runGradingJob, () => byClock, () => underLoad]) {
-    const report = await reportBy(run);
-    for (const [name, { write }] of Object.entries(reportFormats))
-      t.match(write(report), saysClock, name);
-    t.match(
-      buildGradebookRow('ada', 1, report, []).notes.join(),
-      saysClock,
-      'the summary of a class',
-    );
-    t.match(formatCapstoneReport([roles], report, false), saysClock, 'a capstone');
+
+  for (const answerJob of [runGradingJob, () => timedOut, () => passedButTooSlow]) {
+    const report = await gradeWith(answerJob);
+
+    for (const [format, { write }] of Object.entries(reportFormats)) {
+      t.match(write(report), clockWarning, format);
+    }
+    t.match(gradebookNotesOf(report), clockWarning, 'the summary of a class');
+    t.match(formatCapstoneReport([roles], report, false), clockWarning, 'a capstone');
   }
 });
 
+/** Until the test ends, the command `go` is a script whose `go build` sleeps for ten minutes. */
+function installSlowGo(t) {
+  const tools = createFolderWith({
+    go: '#!/bin/sh\ncase $1 in env) echo /nowhere;; build) exec sleep 600;; esac',
+  });
+  chmodSync(join(tools, 'go'), 0o755);
+
+  const originalPath = process.env.PATH;
+  process.env.PATH = tools + delimiter + originalPath;
+  t.teardown(() => {
+    process.env.PATH = originalPath;
+  });
+}
+
 longTest(
-  'a slow build gets a result that says so',
+  'if a build exceeds its time limit, every format says so',
   { skip: process.platform === 'win32' },
   async (t) => {
-    const tools = createFolderWith({
-      go: '#!/bin/sh\ncase $1 in env) echo /nowhere;; build) exec sleep 600;; esac',
-    });
-    chmodSync(join(tools, 'go'), 0o755);
-    const { PATH } = process.env;
-    process.env.PATH = tools + delimiter + PATH;
-    t.teardown(() => void (process.env.PATH = PATH));
-    const asked = { chapters: milestones, isCapstone: true, allowsUnsandboxed: true };
+    installSlowGo(t);
+    const scope = { chapters: milestones, isCapstone: true, allowsUnsandboxed: true };
     const folder = createFolderWith({ 'raft.go': 'package main\n\nfunc main() {}\n' });
-    const submission = await openSubmissionAtPath(folder, asked);
+    const submission = await openSubmissionAtPath(folder, scope);
     for (const { submitted } of submission.exercises.values()) submitted.maxBuildSeconds = 0.1;
     const course = await loadCourse(undefined, milestones);
     const grading = { course, seed: 1, workers: new Workers(0) };
-    const report = await gradeAndCloseSubmission(submission, asked, grading);
-    for (const [name, { write }] of Object.entries(reportFormats))
-      t.match(write(report), /the build timed out after 0\.1 s/, name);
-    t.match(buildGradebookRow('ada', 1, report, []).notes.join(), saysClock);
+
+    const report = await gradeAndCloseSubmission(submission, scope, grading);
+
+    for (const [format, { write }] of Object.entries(reportFormats)) {
+      t.match(write(report), /the build timed out after 0\.1 s/, format);
+    }
+    t.match(gradebookNotesOf(report), clockWarning);
   },
 );
 
-test('only a type error marks a result as having one, and it costs nothing', async (t) => {
-  const marked = async (types) => {
-    const run = ({ kind }) =>
-      kind === 'types'
-        ? types
-        : { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
-    const { tests } = await reportBy(run, false);
+test('a type error is noted on one test, and costs no points', async (t) => {
+  const typeError = { kind: 'slip', file: 'raft.ts', line: 2, expression: 'x', message: 'no' };
+  // `expected` has the ID and the note of each test that is marked as having a type error.
+  const cases = [
+    {
+      typeCheck: { mistakes: [typeError] },
+      expected: [['01-roles/paper', 'Type error in raft.ts:2, at `x`: no']],
+    },
+    { typeCheck: { mistakes: [] }, expected: [] },
+    { typeCheck: timedOut, expected: [] },
+  ];
+
+  for (const { typeCheck, expected } of cases) {
+    // Being too slow adds a note, too. It comes first, and must not count as a type error.
+    const answerJob = ({ kind }) => (kind === 'types' ? typeCheck : passedButTooSlow);
+
+    const { tests } = await gradeWith(answerJob, { skipTypes: false });
+
+    const marked = tests.filter(({ hasTypeError }) => hasTypeError);
+    const idsAndNotes = marked.map(({ id, notes }) => [id, notes[1]]);
     t.ok(tests.every(isPassed));
-    return tests.filter(({ hasTypeError }) => hasTypeError).map(({ id, notes }) => [id, notes[1]]);
-  };
-  t.deepEqual(
-    await marked({
-      mistakes: [{ kind: 'slip', file: 'raft.ts', line: 2, expression: 'x', message: 'no' }],
-    }),
-    [['01-roles/paper', 'Type error in raft.ts:2, at `x`: no']],
-  );
-  t.deepEqual(await marked({ mistakes: [] }), []);
-  t.deepEqual(await marked(byClock), []);
+    t.deepEqual(idsAndNotes, expected);
+  }
 });
 
-test('if the type checker does not finish, the exercise keeps its points, but is not solved', async (t) => {
-  for (const [types, kind] of [
-    [{ failed: 'a bug of ours' }, 'typeCheckerCrash'],
-    [byClock, 'typeCheckerCrash'],
-    [{ mistakes: [] }, 'solved'],
-  ]) {
-    const run = (job) => (job.kind === 'types' ? types : { results: allPassed });
-    const checked = await gradeWithDiagnostics({}, (told) => reportBy(run, false, told));
-    t.ok(checked.report.tests.every(isPassed));
-    t.equal(
-      computeExerciseStatus(collectExerciseFacts({ ...checked, text: '', attacks: [] })).kind,
-      kind,
+test('if the type checker does not finish, the tests pass, but the exercise is not solved', async (t) => {
+  const cases = [
+    { typeCheck: { failed: 'a bug of ours' }, expectedStatus: 'typeCheckerCrash' },
+    { typeCheck: timedOut, expectedStatus: 'typeCheckerCrash' },
+    { typeCheck: { mistakes: [] }, expectedStatus: 'solved' },
+  ];
+
+  for (const { typeCheck, expectedStatus } of cases) {
+    const answerJob = ({ kind }) => (kind === 'types' ? typeCheck : passed);
+
+    // The command `watch` grades like this, and then shows the exercise's status.
+    const graded = await gradeWithDiagnostics({}, (listeners) =>
+      gradeWith(answerJob, { skipTypes: false, ...listeners }),
     );
+    const status = computeExerciseStatus(
+      collectExerciseFacts({ ...graded, text: '', attacks: [] }),
+    );
+
+    t.ok(graded.report.tests.every(isPassed));
+    t.equal(status.kind, expectedStatus);
   }
 });
 
-test('a course that hides safety still explains partial credit, in every format', async (t) => {
+test('if a course hides the safety test, every format still explains partial credit', async (t) => {
+  // An attack is a run that targets one rule. A node that fails the safety test gets a share of the
+  // other tests' points, which depends on how many attacks it survives.
   const attacks = [{ name: 'a secret', rule: 'vote', status: 'survived' }];
-  const results = allPassed.map((each) =>
-    each.id === '01-roles/safety'
-      ? { ...each, status: 'failed', attacks, notes: [describePartialCredit(attacks), 'A secret.'] }
-      : { ...each, share: 0.5, ...(each.id === '01-roles/paper' && { status: 'failed' }) },
-  );
+  const results = allPassed.map((result) => {
+    if (result.id === '01-roles/safety') {
+      const notes = [describePartialCredit(attacks), 'A secret.'];
+      return { ...result, status: 'failed', attacks, notes };
+    }
+    const status = result.id === '01-roles/paper' ? 'failed' : result.status;
+    return { ...result, status, share: 0.5 };
+  });
   const course = { ...(await loadCourse(undefined, [roles])), hidden: ['01-roles/safety'] };
-  const report = await reportBy(() => ({ results }), true, { course });
-  const { tests } = JSON.parse(reportFormats.gradescope.write(report));
-  const shown = (name) =>
-    name === 'gradescope'
-      ? JSON.stringify(tests.filter(({ visibility }) => visibility === 'visible'))
-      : reportFormats[name].write(report);
-  for (const name of Object.keys(reportFormats)) {
-    t.match(shown(name), /survives 1 of 1 attacks/, name);
-    t.doesNotMatch(shown(name), /secret/, name);
+
+  const report = await gradeWith(() => ({ results }), { course });
+
+  // Gradescope's file also has entries that only the instructor sees.
+  const gradescopeTests = JSON.parse(reportFormats.gradescope.write(report)).tests;
+  const visibleTests = gradescopeTests.filter(({ visibility }) => visibility === 'visible');
+  for (const [format, { write }] of Object.entries(reportFormats)) {
+    const seenByStudent = format === 'gradescope' ? JSON.stringify(visibleTests) : write(report);
+    t.match(seenByStudent, /survives 1 of 1 attacks/, format);
+    t.doesNotMatch(seenByStudent, /secret/, format);
   }
-  t.match(JSON.stringify(tests), /secret/, 'the instructor sees the other notes');
+  t.match(JSON.stringify(gradescopeTests), /secret/, 'the instructor sees the other notes');
 });

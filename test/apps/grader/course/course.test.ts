@@ -1,4 +1,7 @@
-// A course's own folder: its tests mean what they mean in tape, and its mistakes never become a grade.
+// A course is an instructor's folder. It may have points.json (what each test is worth),
+// course.json (a seed, hidden tests), and a suite of tape tests for each chapter, such as
+// 03-voting/course.ts. Those tests must behave as they do under tape, and a mistake in the folder
+// must never become a student's grade. "safety" and "paper" are two of the built-in tests.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -20,244 +23,351 @@ import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-const [roles, voting] = [chapterNamed('01-roles'), chapterNamed('03-voting')];
-const suiteOf = (tests, chapter = 1) =>
-  `import test from 'tape';\nimport { underTest } from 'raft-notebook';\nconst { start } = underTest(${chapter});\n${tests}`;
-const resultsOf = async (text, chapter = roles, node = chapter.node) =>
-  runSuite(
-    chapter,
-    await compileSuiteFile(join(createFolderWith({ 'course.ts': text }), 'course.ts')),
-    node,
-    1,
-  );
+const roles = chapterNamed('01-roles');
+const voting = chapterNamed('03-voting');
 
-longTest('async tests, plans, ends, and subtests mean what they mean in tape', async (t) => {
+/** The source of a suite for a chapter. Its header has three lines, so `tests` begin in line 4. */
+const suiteFor = (chapterNumber, tests) =>
+  [
+    "import test from 'tape';",
+    "import { underTest } from 'raft-notebook';",
+    `const { start } = underTest(${chapterNumber});`,
+    tests,
+  ].join('\n');
+
+/** Runs a suite against a node, by default our solution, and returns a result for each test. */
+async function runSuiteSource(source, chapter, node = chapter.node) {
+  const file = join(createFolderWith({ 'course.ts': source }), 'course.ts');
+  const seed = 1;
+  return runSuite(chapter, await compileSuiteFile(file), node, seed);
+}
+
+/** Loads a course with these files, in order to grade chapter 3. */
+const loadVotingCourse = (files) => loadCourse(createFolderWith(files), [voting]);
+
+const votingPointsOf = (course) => course.points.chapters.get('03-voting');
+
+longTest("a course's async tests, plans, subtests, and todos behave as under tape", async (t) => {
   const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
     test('end', (t) => { t.pass(); t.end(); });
     test('late', (t) => { t.plan(1); setTimeout(() => t.fail('late'), 5); });
     test('too few', (t) => { t.plan(2); t.pass(); t.end(); });
     test('subtest', (t) => { t.test('inner', () => { throw new Error('inner'); }); });
     test('todo', (t) => { t.fail('later', { todo: true }); t.end(); });`;
-  const exported = `export default (test, start) => { ${tests} };`;
-  for (const text of [suiteOf(tests), `\n\n\n${exported}`]) {
-    const results = await resultsOf(text);
-    t.deepEqual(
-      results.map(({ verdict }) => verdict),
-      ['should be strictly equal', 'passed', 'late', 'plan != count', 'inner', 'passed'],
-    );
+  // A suite may also export a function. The blank lines put its first test in line 4, too.
+  const asFunction = `\n\n\nexport default (test, start) => { ${tests} };`;
+
+  for (const source of [suiteFor(1, tests), asFunction]) {
+    const results = await runSuiteSource(source, roles);
+
+    const verdicts = results.map(({ verdict }) => verdict);
+    t.deepEqual(verdicts, [
+      'should be strictly equal', // async
+      'passed', // end
+      'late', // late
+      'plan != count', // too few
+      'inner', // subtest
+      'passed', // todo
+    ]);
+    // "expected: 99\nactual:   0\nin the test at folder-VDF8g6/course.ts:4"
     t.match(results[0].details, /^expected: 99\nactual: {3}0\nin the test at .*course\.ts:4$/);
   }
 });
 
-test("the tests on the instructor's page pass for our nodes of later chapters, too", async (t) => {
-  const [, text] = /```ts\n(.*?)```/s.exec(readPackageFile('docs/course-reference.md'));
+test('the example suite in docs/course-reference.md also passes in later chapters', async (t) => {
+  // The page's first block of TypeScript is a suite of three tests for chapter 4.
+  const [, example] = /```ts\n(.*?)```/s.exec(readPackageFile('docs/course-reference.md'));
+
   for (const name of ['04-replication', '08-persistence', '13-database']) {
-    const results = await resultsOf(
-      text.replace('underTest(4)', `underTest('${name}')`),
-      chapterNamed(name),
-    );
-    t.deepEqual(
-      results.map(({ verdict }) => verdict),
-      ['passed', 'passed', 'passed'],
-      name,
-    );
+    const source = example.replace('underTest(4)', `underTest('${name}')`);
+
+    const results = await runSuiteSource(source, chapterNamed(name));
+
+    const verdicts = results.map(({ verdict }) => verdict);
+    t.deepEqual(verdicts, ['passed', 'passed', 'passed'], name);
   }
 });
 
-longTest(
-  'our own checks are a suite, which fails for the node of the chapter before',
-  async (t) => {
-    const text = readPackageFile('suites/02-terms.ts');
-    const failing = async (node) =>
-      (await resultsOf(text, chapterNamed('02-terms'), node)).filter(
-        ({ status }) => status !== 'passed',
-      );
-    t.deepEqual(await failing(chapterNamed('02-terms').node), []);
-    t.notDeepEqual(await failing(roles.node), []);
-  },
-);
+longTest("our suite for chapter 2 passes that chapter's node, but not chapter 1's", async (t) => {
+  const terms = chapterNamed('02-terms');
+  const source = readPackageFile('suites/02-terms.ts');
+  const failuresIn = (results) => results.filter(({ status }) => status !== 'passed');
 
-test('a mistake in a course is found before anybody is graded, with its place', async (t) => {
-  const passing = suiteOf("test('One', async () => {});", 3);
-  const points = (tests) => JSON.stringify({ '03-voting': tests });
-  const [file, one] = ['03-voting/course.ts', points({ one: 1 })];
-  for (const [files, says] of [
-    [{ [file]: passing }, /Add the following under "03-voting":\n {2}"one": 5/],
-    [{ 'points.json': points({ saftey: 1 }) }, /no test 'saftey'. Did you mean safety/],
-    [{ 'points.json': '{ "03-votin": {} }' }, /Did you mean 03-voting/],
-    [{ 'points.json': '{ "3": {} }' }, /no chapter '3'\. Did you mean 03-voting/],
-    [
-      { 'points.json': '{\n  "03-voting": {\n "safety": 1,5\n}}' },
-      /points\.json:3: this file is not valid JSON/,
-    ],
-    [{ 'course.json': '{\n\n seed: 1 }' }, /course\.json:3: this file is not valid JSON/],
-    [{ 'course.json': '{ "hidden": ["03-voting/two"] }' }, /"hidden" lists '03-voting\/two'/],
-    [{ '3-voting/course.ts': passing }, /named after a chapter/],
-    [{ [file]: `${passing}\nconst = 1;` }, /course\.ts:5: /],
-    [{ [file]: `${passing}\nnothing();` }, /course\.ts:5: nothing is not defined/],
-    [
-      { [file]: passing.replace('{}', 'start().laeder()'), 'points.json': one },
-      /fails the course's test "Voting: One": .*laeder[^]*course\.ts:4/,
-    ],
-  ]) {
-    t.match(
-      await loadCourse(createFolderWith(files), [voting]).then(() => 'accepted', String),
-      says,
-    );
+  const withOwnNode = await runSuiteSource(source, terms, terms.node);
+  const withEarlierNode = await runSuiteSource(source, terms, roles.node);
+
+  t.deepEqual(failuresIn(withOwnNode), []);
+  t.notDeepEqual(failuresIn(withEarlierNode), []);
+});
+
+test('loading a course fails at a mistake, with a message that locates it', async (t) => {
+  // This suite has four lines.
+  const validSuite = suiteFor(3, "test('One', async () => {});");
+  const cases = [
+    {
+      mistake: 'a test without points',
+      files: { '03-voting/course.ts': validSuite },
+      expected: /Add the following under "03-voting":\n {2}"one": 5/,
+    },
+    {
+      mistake: 'a misspelled test',
+      files: { 'points.json': '{"03-voting":{"saftey":1}}' },
+      expected: /no test 'saftey'. Did you mean safety/,
+    },
+    {
+      mistake: 'a misspelled chapter',
+      files: { 'points.json': '{ "03-votin": {} }' },
+      expected: /Did you mean 03-voting/,
+    },
+    {
+      mistake: "a chapter's number in place of its name",
+      files: { 'points.json': '{ "3": {} }' },
+      expected: /no chapter '3'\. Did you mean 03-voting/,
+    },
+    {
+      mistake: 'a decimal comma',
+      files: { 'points.json': '{\n  "03-voting": {\n "safety": 1,5\n}}' },
+      expected: /points\.json:3: this file is not valid JSON/,
+    },
+    {
+      mistake: 'a key without quotes',
+      files: { 'course.json': '{\n\n seed: 1 }' },
+      expected: /course\.json:3: this file is not valid JSON/,
+    },
+    {
+      mistake: 'a hidden test that does not exist',
+      files: { 'course.json': '{ "hidden": ["03-voting/two"] }' },
+      expected: /"hidden" lists '03-voting\/two'/,
+    },
+    {
+      mistake: 'a misnamed folder',
+      files: { '3-voting/course.ts': validSuite },
+      expected: /must be in a folder that is named after a chapter/,
+    },
+    {
+      mistake: 'a syntax error',
+      files: { '03-voting/course.ts': `${validSuite}\nconst = 1;` },
+      // The compiler's own message follows: 'Expected identifier but found "="'
+      expected: /course\.ts:5: /,
+    },
+    {
+      mistake: 'an exception outside of any test',
+      files: { '03-voting/course.ts': `${validSuite}\nnothing();` },
+      expected: /course\.ts:5: nothing is not defined/,
+    },
+    {
+      mistake: 'a test that even our solution fails',
+      files: {
+        '03-voting/course.ts': suiteFor(3, "test('One', async () => start().laeder());"),
+        'points.json': '{"03-voting":{"one":1}}',
+      },
+      // Our solution fails the course's test "Voting: One": start(...).laeder is not a function
+      //   in the test at 03-voting/course.ts:4
+      expected: /fails the course's test "Voting: One": .*laeder[^]*course\.ts:4/,
+    },
+  ];
+
+  for (const { mistake, files, expected } of cases) {
+    const error = await loadVotingCourse(files).then(() => 'accepted', String);
+
+    t.match(error, expected, mistake);
   }
 });
 
-test("a course's files may have comments and trailing commas", async (t) => {
-  const files = {
+test("a course's JSON files may have comments and trailing commas", async (t) => {
+  const course = await loadVotingCourse({
     'points.json': '{ "03-voting": { /* "safety": 1, */ "safety": 7, }, }',
     'course.json': '// Fall term\n{ "seed": 42, }',
-  };
-  const { seed, points } = await loadCourse(createFolderWith(files), [voting]);
-  t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [42, 7]);
+  });
+
+  t.deepEqual([course.seed, votingPointsOf(course).get('safety')], [42, 7], 'seed and points');
 });
 
-test('whoever follows the message about points keeps our tests, and is told if they are worth nothing', async (t) => {
-  const suite = { '03-voting/course.ts': suiteOf("test('One', async () => start());", 3) };
-  const having = (tests) =>
-    loadCourse(createFolderWith({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [
-      voting,
-    ]);
-  const [, told] = /Add the following under "03-voting":\n {2}(.*)/.exec(
-    await loadCourse(createFolderWith(suite), [voting]).catch(String),
-  );
-  const followed = await having(told);
-  t.deepEqual(followed.warnings, []);
-  t.ok(followed.points.chapters.get('03-voting').get('safety') > 0);
-  const alone = await having('"one": 5');
-  t.deepEqual([...alone.points.chapters.get('03-voting')], [['one', 5]]);
+const suiteWithTestOne = {
+  '03-voting/course.ts': suiteFor(3, "test('One', async () => start());"),
+};
+
+/** Loads a course with the test "One", and with this text under "03-voting" in points.json. */
+const loadWithPoints = (entries) =>
+  loadVotingCourse({ ...suiteWithTestOne, 'points.json': `{ "03-voting": { ${entries} } }` });
+
+test('the entries that an error suggests for points.json include the built-in tests', async (t) => {
+  const error = await loadVotingCourse(suiteWithTestOne).catch(String);
+  // The suggestion is a line such as `"one": 5, "majority-elects": 3, "recovery": 2, …`.
+  const [, suggestion] = /Add the following under "03-voting":\n {2}(.*)/.exec(error);
+
+  const course = await loadWithPoints(suggestion);
+
+  t.deepEqual(course.warnings, []);
+  t.ok(votingPointsOf(course).get('safety') > 0);
+});
+
+test('a points.json without any built-in test is followed, but gets a warning', async (t) => {
+  const course = await loadWithPoints('"one": 5');
+
+  t.deepEqual([...votingPointsOf(course)], [['one', 5]]);
+  // '… all the built-in tests for 03-voting are worth 0 points, … "paper": 2, "safety": 15'
   t.match(
-    alone.warnings.join(),
+    course.warnings.join(),
     /all the built-in tests for 03-voting are worth 0.*"safety": [1-9]/,
   );
-  t.match((await having('"one": 5, "paper": 1')).warnings.join(), /leaves out some.*"safety"/);
 });
 
-test('a title keeps its letters in an id, and the id of an earlier version still names it', async (t) => {
-  for (const id of ['wählt-größte-gruppe', 'w-hlt-gr-te-gruppe']) {
-    const files = {
-      '03-voting/course.ts': suiteOf("test('Wählt größte Gruppe', async () => {});", 3),
+test('a points.json with only some built-in tests gets a warning that names the rest', async (t) => {
+  const course = await loadWithPoints('"one": 5, "paper": 1');
+
+  // '… leaves out some of the built-in tests for 03-voting, … "even-split": 3, "safety": 15'
+  t.match(course.warnings.join(), /leaves out some.*"safety"/);
+});
+
+test("a test's ID keeps its umlauts, and the ID from earlier releases still works", async (t) => {
+  const currentId = 'wählt-größte-gruppe';
+  const earlierId = 'w-hlt-gr-te-gruppe';
+
+  for (const id of [currentId, earlierId]) {
+    // The case of the JSON files' names must not matter, either.
+    const course = await loadVotingCourse({
+      '03-voting/course.ts': suiteFor(3, "test('Wählt größte Gruppe', async () => {});"),
       'points.JSON': JSON.stringify({ '03-voting': { [id]: 3 } }),
       'Course.JSON': JSON.stringify({ hidden: [`03-voting/${id}`] }),
-    };
-    const { points, hidden } = await loadCourse(createFolderWith(files), [voting]);
-    t.deepEqual([...points.chapters.get('03-voting')], [['wählt-größte-gruppe', 3]]);
-    t.deepEqual(hidden, ['03-voting/wählt-größte-gruppe']);
+    });
+
+    t.deepEqual([...votingPointsOf(course)], [[currentId, 3]], id);
+    t.deepEqual(course.hidden, [`03-voting/${currentId}`], id);
   }
 });
 
 test('a test that never ran keeps its title in every format, unless it is hidden', async (t) => {
   const folder = createFolderWith({
-    '01-roles/course.ts': suiteOf(
+    '01-roles/course.ts': suiteFor(
+      1,
       "test('B wins, not A', async () => {}); test('Secret', async () => {});",
     ),
     'points.json': '{ "01-roles": { "safety": 1, "b-wins-not-a": 2, "secret": 1 } }',
     'course.json': '{ "hidden": ["01-roles/secret"] }',
   });
+  const course = await loadCourse(folder, [roles]);
   const exercises = new Map([[roles, { submitted: { command: [] }, notes: [] }]]);
+  const submission = { title: 'ada', chapters: [roles], exercises };
+  // These workers run nothing, and return a result for none of the three tests that have points.
   const workers = { run: async () => ({ results: [buildPassingResult(roles, paperTest)] }) };
-  const grading = { course: await loadCourse(folder, [roles]), seed: 1, workers };
-  const report = await gradeSubmission({ title: 'ada', chapters: [roles], exercises }, grading);
-  for (const [name, { write }] of Object.entries(reportFormats)) {
+
+  const report = await gradeSubmission(submission, { course, seed: 1, workers });
+
+  for (const [format, { write }] of Object.entries(reportFormats)) {
     const written = write(report);
-    for (const title of [safetyTest.title, 'B wins, not A', 'Hidden test 1'])
-      t.ok(written.includes(title), `${name}: ${title}`);
-    t.equal(written.includes('Secret'), name === 'gradescope', 'which hides it by itself');
+    for (const title of [safetyTest.title, 'B wins, not A', 'Hidden test 1']) {
+      t.ok(written.includes(title), `${format}: ${title}`);
+    }
+    // Only Gradescope gets the real title, in an entry that it shows to the instructor alone.
+    t.equal(written.includes('Secret'), format === 'gradescope', `${format}: Secret`);
   }
 });
 
-test('files that people edit are read as they save them', async (t) => {
-  const saved = (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n\r\n`;
-  const files = {
-    'course.json': Buffer.from(saved('{ "seed": 7 }'), 'utf16le'),
-    'points.json': saved('{ "03-voting":\n{ "safety": 2 } }'),
-  };
-  const { seed, points } = await loadCourse(createFolderWith(files), [voting]);
-  t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [7, 2]);
-  const cluster = { voters: [], nodes: {}, secret: '' };
-  const home = createFolderWith({ 'cluster.json': saved(JSON.stringify(cluster, null, 2)) });
-  t.deepEqual(readClusterFile(join(home, 'cluster.json')), cluster);
-  const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
-  t.deepEqual(parseTrace(saved(trace), 'trace'), parseTrace(trace, 'trace'));
+/** Adds a byte order mark, CRLF line endings, and blank lines at the end. */
+const asSavedOnWindows = (text) => `\uFEFF${text.replaceAll('\n', '\r\n')}\r\n\r\n`;
+
+test("a course's files can be read after an editor on Windows has saved them", async (t) => {
+  const course = await loadVotingCourse({
+    'course.json': Buffer.from(asSavedOnWindows('{ "seed": 7 }'), 'utf16le'),
+    'points.json': asSavedOnWindows('{ "03-voting":\n{ "safety": 2 } }'),
+  });
+
+  t.deepEqual([course.seed, votingPointsOf(course).get('safety')], [7, 2], 'seed and points');
 });
 
-longTest(
-  'a class gets a gradebook, and pages with their runs, without paths or hidden tests',
-  async (t) => {
-    const leads = (name) =>
-      `test('${name}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
-    const solution = solutionText(roles);
-    const home = createFolderWith({
-      'course.json': '{ "seed": 5, "hidden": ["01-roles/secret"] }',
-      'points.json': '{ "01-roles": { "safety": 1, "leads": 2, "secret": 4 } }',
-      '01-roles/course.ts': suiteOf(leads('Leads') + leads('Secret')),
-      'all.zip': await zipFiles({
-        'zoë_1_2_exercise.ts': solution,
-        'ben_3_4_exercise.ts': solution.replace("me.role = 'leader'", ''),
-        'cy.zip': 'no zip',
-      }),
-    });
-    const out = join(home, 'graded');
-    await gradeBriefly(
-      join(home, 'all.zip'),
-      '--all',
-      '--chapter',
-      '1',
-      '--skip-types',
-      '--course',
-      home,
-      '--format',
-      'gradescope',
-      '--out',
-      out,
-    );
-    const read = (name) => readFileSync(join(out, name), 'utf8');
-    const [head, ben, cy, zoe] = read('summary.csv').split('\r\n');
-    t.match(
-      head,
-      /"student id","late","notes","01-roles\/safety","01-roles\/leads","01-roles\/secret"/,
-    );
-    t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
-    t.match(ben, /^"ben_3_4_exercise",0,7/);
-    t.match(cy, /^"cy",,,.*cannot be unzipped/);
-    const page = read('ben_3_4_exercise.html');
-    t.match(
-      page,
-      /expected: 1\nactual: +0\nin the test at 01-roles\/course\.ts:4[^]*download="01-roles-leads[^]*<svg/,
-    );
-    t.match(page, /Hidden test 1 \(0 of 4\)/);
-    t.notOk(/secret/i.test(page) || page.includes('raft-handed-in') || page.includes(packageRoot));
-    t.deepEqual(
-      readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles')).filter((name) =>
-        /leads|secret/.test(name),
-      ),
-      ['leads.trace.jsonl'],
-    );
-    t.deepEqual(
-      JSON.parse(read('ben_3_4_exercise.json'))
-        .tests.filter(({ visibility }) => visibility !== 'visible')
-        .map((each) => [each.name, each.max_score, each.visibility, /expected/.test(each.output)]),
-      [
-        ['Hidden test 1', 4, 'after_published', false],
-        ['Roles: Secret', 0, 'hidden', true],
-      ],
-    );
-  },
-);
+test('cluster.json and a trace can be read after an editor on Windows has saved them', (t) => {
+  const cluster = { voters: [], nodes: {}, secret: '' };
+  const folder = createFolderWith({
+    'cluster.json': asSavedOnWindows(JSON.stringify(cluster, null, 2)),
+  });
+  const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
 
-longTest('a broken installation has its own exit code, and writes no score', (t) => {
-  const home = createFolderWith({ '01-roles.ts': solutionText(roles) });
-  for (const part of ['bin', 'dist/apps/cli'])
-    cpSync(join(packageRoot, part), join(home, part), { recursive: true });
+  t.deepEqual(readClusterFile(join(folder, 'cluster.json')), cluster);
+  t.deepEqual(parseTrace(asSavedOnWindows(trace), 'trace'), parseTrace(trace, 'trace'));
+  t.end();
+});
+
+longTest("grading a class reports a course's tests, but reveals no hidden one", async (t) => {
+  const testForOneLeader = (title) =>
+    `test('${title}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
+  const solution = solutionText(roles);
+  const neverLeads = solution.replace("me.role = 'leader'", '');
+  const folder = createFolderWith({
+    'course.json': '{ "seed": 5, "hidden": ["01-roles/secret"] }',
+    'points.json': '{ "01-roles": { "safety": 1, "leads": 2, "secret": 4 } }',
+    '01-roles/course.ts': suiteFor(1, testForOneLeader('Leads') + testForOneLeader('Secret')),
+    // Canvas names a file <student>_<student ID>_<file ID>_<original name>.
+    'all.zip': await zipFiles({
+      'zoë_1_2_exercise.ts': solution,
+      'ben_3_4_exercise.ts': neverLeads,
+      'cy.zip': 'no zip',
+    }),
+  });
+  const out = join(folder, 'graded');
+  const readResult = (name) => readFileSync(join(out, name), 'utf8');
+
+  await gradeBriefly(
+    join(folder, 'all.zip'),
+    ...['--all', '--chapter', '1', '--skip-types'],
+    ...['--course', folder, '--format', 'gradescope', '--out', out],
+  );
+
+  // The gradebook's columns are: submission, points, out of, passed, tests, problem, seed, original
+  // name, student, student id, late, notes, and then one for each test. The total is 1 + 2 + 4 = 7.
+  const [header, ben, cy, zoe] = readResult('summary.csv').split('\r\n');
+  t.match(
+    header,
+    /"student id","late","notes","01-roles\/safety","01-roles\/leads","01-roles\/secret"/,
+  );
+  // "zoë_1_2_exercise",7,7,6,6,"",5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4,…
+  t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
+  t.match(ben, /^"ben_3_4_exercise",0,7/);
+  // "cy",,,,,"NOT GRADED: cy.zip cannot be unzipped: …
+  t.match(cy, /^"cy",,,.*cannot be unzipped/);
+
+  // For "Leads", Ben's page has the failed assertion, a link to download the run, and a diagram.
+  const page = readResult('ben_3_4_exercise.html');
+  t.match(
+    page,
+    /expected: 1\nactual: +0\nin the test at 01-roles\/course\.ts:4[^]*download="01-roles-leads[^]*<svg/,
+  );
+  t.match(page, /Hidden test 1 \(0 of 4\)/);
+  // The name of the temporary folder contains "raft-handed-in".
+  const hasLocalPath = page.includes('raft-handed-in') || page.includes(packageRoot);
+  t.notOk(/secret/i.test(page) || hasLocalPath, 'the page has no hidden title and no local path');
+
+  // Ben fails both of the course's tests, but only the run of the visible one is saved.
+  const savedRuns = readdirSync(join(out, 'runs/ben_3_4_exercise/01-roles'));
+  const runsOfCourseTests = savedRuns.filter((name) => /leads|secret/.test(name));
+  t.deepEqual(runsOfCourseTests, ['leads.trace.jsonl']);
+
+  // Gradescope gets the hidden test twice: with points for Ben, and with details for the teacher.
+  const hiddenEntries = JSON.parse(readResult('ben_3_4_exercise.json'))
+    .tests.filter(({ visibility }) => visibility !== 'visible')
+    .map((each) => [each.name, each.max_score, each.visibility, /expected/.test(each.output)]);
+  t.deepEqual(hiddenEntries, [
+    // name, maximum points, visibility, whether it shows the failed assertion
+    ['Hidden test 1', 4, 'after_published', false],
+    ['Roles: Secret', 0, 'hidden', true],
+  ]);
+});
+
+longTest('a broken installation exits with code 3, and writes no score', (t) => {
+  // The installation is broken because only these two of its folders are copied.
+  const folder = createFolderWith({ '01-roles.ts': solutionText(roles) });
+  for (const part of ['bin', 'dist/apps/cli']) {
+    cpSync(join(packageRoot, part), join(folder, part), { recursive: true });
+  }
+
   const { status } = spawnSync(
     process.execPath,
     ['bin/raft-notebook.js', 'grade', '01-roles.ts', '--out', 'result'],
-    { cwd: home },
+    { cwd: folder },
   );
-  t.deepEqual([status, existsSync(join(home, 'result'))], [3, false]);
+
+  // Code 1, which is Node's default, would mean that the student has failed a test.
+  const hasWrittenResult = existsSync(join(folder, 'result'));
+  t.deepEqual([status, hasWrittenResult], [3, false]);
   t.end();
 });

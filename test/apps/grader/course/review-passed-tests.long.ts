@@ -1,4 +1,7 @@
-// No test of a course passes quietly over a violation or a todo, and a skipped test or another seed is no surprise.
+// An instructor's own test (part of a course) can pass although something went wrong: it catches
+// the exception for a violation of safety, or it is a failing `todo`. The student keeps the points,
+// but the instructor must be told. The same suite also serves to test skipped tests, the course's
+// seed, and running under plain tape. Students must never see the title of a hidden test.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -11,16 +14,23 @@ import { chapterNamed } from '../../../support.ts';
 import { envOutsideNpm, runCliIn } from '../../cli/command.ts';
 import { createFolderWith } from '../handed-in.ts';
 
-const ours = readPackageFile('chapters/03-voting/voting.ts');
-const electedByHalf = ours.replace('(me.peers.length + 1) / 2', 'me.peers.length / 2');
-const [, nobodyElected] = /```ts\n([^`]*cannot elect[^`]*)```/.exec(
+/** Our solution, except that a majority of four nodes is two instead of three. */
+const electedByHalf = readPackageFile('chapters/03-voting/voting.ts').replace(
+  '(me.peers.length + 1) / 2',
+  'me.peers.length / 2',
+);
+
+/** The manual's example, "Half of the nodes cannot elect a leader". */
+const [, manualExample] = /```ts\n([^`]*cannot elect[^`]*)```/.exec(
   readPackageFile('docs/course-reference.md'),
 );
 
-// Plain Node.js runs this, too.
-const suite = `const test = require(${JSON.stringify(require.resolve('tape'))});
-  const { start } = require(${JSON.stringify(packageRoot)}).underTest(3);
-  const elect = () => {
+// With `electedByHalf`, all of these tests pass or are skipped:
+// - Throws and Secret catch the violation when two of four nodes elect a leader. Secret is hidden.
+// - Provoked catches a double vote that even our solution casts, since chapter 3 has no disk.
+// - Bonus is a todo that fails because of the bug, and Someday is one that always fails.
+// - Later and Much later are skipped. Much later is hidden.
+const tests = `  const elect = () => {
     const run = start('A', 'B', 'C', 'D');
     run.partition(['A', 'B'], ['C', 'D']);
     return run.leader();
@@ -44,89 +54,130 @@ const suite = `const test = require(${JSON.stringify(require.resolve('tape'))});
   test('Someday', { todo: true }, async (t) => t.fail());
   test('Later', { skip: true }, async (t) => t.fail());
   test.skip('Much later', async (t) => t.fail());`;
-const worth = ['throws', 'secret', 'provoked', 'bonus', 'someday', 'later', 'much-later'];
+
+const idsOfTestsThatRun = ['throws', 'secret', 'provoked', 'bonus', 'someday'];
+const idsOfSkippedTests = ['later', 'much-later'];
+const onePointEach = Object.fromEntries(
+  [...idsOfTestsThatRun, ...idsOfSkippedTests].map((id) => [id, 1]),
+);
+
+const headerForGrader = `const test = require('tape');
+  const { start } = require('raft-notebook').underTest(3);`;
+
+// The temporary folder has no node_modules, so plain tape needs absolute paths.
+const headerForTape = `const test = require(${JSON.stringify(require.resolve('tape'))});
+  const { start } = require(${JSON.stringify(packageRoot)}).underTest(3);`;
+
 const cwd = createFolderWith({
   'class/cy.ts': electedByHalf,
   'course/course.json': '{ "seed": 409, "hidden": ["03-voting/secret", "03-voting/much-later"] }',
-  'course/points.json': JSON.stringify({
-    '03-voting': Object.fromEntries(worth.map((name) => [name, 1])),
-  }),
-  'course/03-voting/course.js': suite
-    .replace(/require\(.*\);/, "require('tape');")
-    .replace(JSON.stringify(packageRoot), "'raft-notebook'"),
-  'course/03-voting/plain.js': suite,
-  'nobody.js': `${suite.split('\n', 2).join('\n')}\n${nobodyElected}`,
-  'nobody.ts': `import test from 'tape'; import { underTest } from 'raft-notebook'; const { start } = underTest(3);\n${nobodyElected}`,
+  'course/points.json': JSON.stringify({ '03-voting': onePointEach }),
+  'course/03-voting/course.js': `${headerForGrader}\n${tests}`,
+  'course/03-voting/plain.js': `${headerForTape}\n${tests}`,
+  'nobody.js': `${headerForTape}\n${manualExample}`,
+  'nobody.ts': `import test from 'tape'; import { underTest } from 'raft-notebook'; const { start } = underTest(3);\n${manualExample}`,
 });
-const underTape = (file, more) =>
+
+/** Runs a file with tape's own command. It tests our solution, unless SUBMISSION names another. */
+const runTape = (file, env = {}) =>
   spawnSync(process.execPath, [join(packageRoot, 'node_modules/tape/bin/tape'), file], {
     cwd,
-    env: { ...envOutsideNpm, ...more },
+    env: { ...envOutsideNpm, ...env },
     encoding: 'utf8',
   });
-const quietPassesIn = (text) =>
-  [...text.matchAll(/"(?:Voting: )?(\w+)"[^"\n]*even though .* violates "/g)].map(
-    ([, name]) => name,
-  );
-const grading = ['--chapter', '3', '--course', 'course'];
 
-test('a TAP comment names each test that passes over a violation', async (t) => {
-  for (const { status, stdout } of [
-    runCliIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']),
-    underTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' }),
-  ]) {
+/**
+ * Lists the titles in sentences of either form:
+ *   The test "Throws" passes, even though its run violates "…".
+ *   The submission passes the test "Voting: Throws", even though it violates "…" during that test.
+ */
+function listPassesWithViolation(output) {
+  const sentences = output.matchAll(/"(?:Voting: )?(\w+)"[^"\n]*even though .* violates "/g);
+  return [...sentences].map(([, title]) => title);
+}
+
+const courseFlags = ['--chapter', '3', '--course', 'course'];
+
+test('our `test` command and tape both name each test that passes despite a violation', async (t) => {
+  const byOurCommand = runCliIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']);
+  const byTape = runTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' });
+
+  for (const { status, stdout } of [byOurCommand, byTape]) {
     t.equal(status, 0);
-    t.deepEqual(quietPassesIn(stdout), ['Throws', 'Secret', 'Provoked', 'Bonus']);
+    t.deepEqual(listPassesWithViolation(stdout), ['Throws', 'Secret', 'Provoked', 'Bonus']);
   }
 });
 
-test('grading one file keeps the points, and tells of what our solution does not do, unless the test is hidden', async (t) => {
-  const { stdout, stderr } = runCliIn(cwd, ['grade', 'class/cy.ts', ...grading]);
-  t.match(stdout, /5 of 5 points/);
-  t.deepEqual(quietPassesIn(stderr), ['Throws']);
-  t.deepEqual(stderr.match(/The submission fails the test "[^"]*"/g), [
-    'The submission fails the test "Voting: Bonus"',
-  ]);
-  t.doesNotMatch(stdout + stderr, /secret|much.later/i);
+test('grading one file gives full points, and names the doubtful tests on stderr', async (t) => {
+  const { stdout, stderr } = runCliIn(cwd, ['grade', 'class/cy.ts', ...courseFlags]);
+
+  t.match(stdout, /5 of 5 points/, 'one point for each test that is not skipped');
+  // Provoked and Someday are not named, because our solution does the same in them.
+  t.deepEqual(listPassesWithViolation(stderr), ['Throws']);
+  const failedTodos = stderr.match(/The submission fails the test "[^"]*"/g);
+  t.deepEqual(failedTodos, ['The submission fails the test "Voting: Bonus"']);
+  t.doesNotMatch(stdout + stderr, /secret|much.later/i, 'no hidden test is named');
 });
 
-test("a class's summary also tells of a hidden test, but no student's file does", async (t) => {
-  const { stdout } = runCliIn(cwd, ['grade', 'class', '--all', ...grading, '--out', 'out']);
+test("grading a class names a doubtful hidden test, but not in the student's files", async (t) => {
+  const { stdout } = runCliIn(cwd, ['grade', 'class', '--all', ...courseFlags, '--out', 'out']);
+
+  // 'cy: The submission passes the test "Voting: Secret", even though it violates …'
   t.match(stdout, /"Voting:\s+Secret",\s+even\s+though/);
-  const files = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
+
+  // Cy's files are named cy.<extension>, or are in a folder named cy.
+  const filesOfCy = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
     .filter((each) => each.isFile())
     .map(({ parentPath, name }) => join(parentPath, name))
     .filter((path) => /[\\/]cy\b/.test(path));
-  t.ok(files.length > 0);
-  for (const file of files)
+  t.ok(filesOfCy.length > 0);
+  for (const file of filesOfCy) {
     t.doesNotMatch(readFileSync(file, 'utf8'), /Secret|even though it violates/, file);
+  }
 });
 
-test('a skipped test is left out with a warning, and so is no reason to stop', async (t) => {
+test('a course with skipped tests loads with warnings, and without their points', async (t) => {
   const { points, warnings } = await loadCourse(join(cwd, 'course'), [chapterNamed('03-voting')]);
-  t.deepEqual([...points.chapters.get('03-voting').keys()], worth.slice(0, 5));
+
+  t.deepEqual([...points.chapters.get('03-voting').keys()], idsOfTestsThatRun);
+  // The test 03-voting/later is skipped, so its points are not included in the total.
+  // A hidden test of 03-voting is skipped, so …
+  // The test 03-voting/someday is marked `todo`, so students get its points even if they fail it.
   t.match(
     warnings.join('\n'),
     /^The test 03-voting\/later is skipped.*\nA hidden test .* is skipped[^]*\nThe test 03-voting\/someday is marked `todo`/,
   );
 });
 
-test('under tape, the seed is 1, and a comment says if the course has another', async (t) => {
-  const file = 'course/03-voting/plain.js';
+test('under tape, the seed is 1, and a comment says if the course grades with another', async (t) => {
+  const byDefault = runTape('course/03-voting/plain.js');
+  const withSeedOfCourse = runTape('course/03-voting/plain.js', { SEED: '409' });
+
+  // # The course grades with seed 409, but these tests ran with seed 1. To use …, set `SEED=409`.
+  // # Tested our own solution, not a submission (03-voting, seed 1)
   t.match(
-    underTape(file).stdout,
+    byDefault.stdout,
     /^# The course grades with seed 409.*SEED=409[^]*^# Tested .*seed 1\)/m,
   );
-  t.doesNotMatch(underTape(file, { SEED: '409' }).stdout, /The course grades/);
+  t.doesNotMatch(withSeedOfCourse.stdout, /The course grades/);
 });
 
-test("the manual's test that nobody is elected catches a node that half of the votes elect", async (t) => {
-  t.equal(runCliIn(cwd, ['test', 'nobody.ts']).status, 0);
-  t.equal(runCliIn(cwd, ['test', 'nobody.ts', 'class/cy.ts']).status, 1);
+test("the manual's example passes our solution, but fails a node that half elect", async (t) => {
+  const withOurSolution = runCliIn(cwd, ['test', 'nobody.ts']);
+  const withBug = runCliIn(cwd, ['test', 'nobody.ts', 'class/cy.ts']);
+
+  t.equal(withOurSolution.status, 0);
+  t.equal(withBug.status, 1);
 });
 
-test('under tape, a violation is YAML that prove can read', async (t) => {
-  const { stdout } = underTape('nobody.js', { SUBMISSION: 'class/cy.ts' });
+test('under tape, a violation is written in YAML that the TAP harness `prove` can read', async (t) => {
+  const { stdout } = runTape('nobody.js', { SUBMISSION: 'class/cy.ts' });
+
+  // Tape itself would write `stack: |-`, but `prove` knows only `|`:
+  //   not ok 1 Error: A leader has a majority (§5.2, §6, Fig. 2 Candidates 2) is violated at …
+  //     ---
+  //       operator: error
+  //       stack: |
   t.match(stdout, /^not ok 1 [^]*^ {4}stack: \|$/m);
   t.doesNotMatch(stdout, /\|-$/m);
 });

@@ -1,7 +1,8 @@
-// The run that went wrong, as a result shows it.
+// `writeRunTrace` saves the trace (the record of a run) in which a node failed a test, and draws it
+// as an SVG diagram for the student's result. The diagram must explain the steps that matter.
 
 import test from 'tape';
-import { record as recordAny } from '../../../../apps/api/traces.ts';
+import { record } from '../../../../apps/api/traces.ts';
 import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
@@ -11,41 +12,46 @@ import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-longTest(
-  'the diagram explains the step that went wrong, even if it seems to change nothing',
-  (t) => {
-    const chapter = chapterNamed('03-voting');
-    const { trace } = recordScenario(chapter, getScenarioByName(chapter, 'split-vote'));
-    const runs = { folder: createEmptyFolder(t) };
-    // A candidate refuses another's request, and is not the first to do so.
-    const refusal = 7;
-    const shows = (step?: number) =>
-      writeRunTrace(trace, runs, step)
-        .picture.split(`data-step="${refusal}"`)[1]
-        .split('</g>')[0]
-        .includes('refuses');
-    t.deepEqual([shows(), shows(refusal)], [false, true]);
-    t.end();
-  },
-);
+/** The part of a diagram that draws one step. */
+const svgOfStep = (picture, step) => picture.split(`data-step="${step}"`)[1].split('</g>')[0];
+
+longTest('a step that changes nothing is explained only if it is the one to blame', (t) => {
+  const chapter = chapterNamed('03-voting');
+  const { trace } = recordScenario(chapter, getScenarioByName(chapter, 'split-vote'));
+  const output = { folder: createEmptyFolder(t) };
+  // In this step, a candidate refuses another's request, and is not the first to do so.
+  const refusalStep = 7;
+  const explainsRefusal = ({ picture }) => svgOfStep(picture, refusalStep).includes('refuses');
+
+  const withoutBlame = writeRunTrace(trace, output);
+  const blamingRefusal = writeRunTrace(trace, output, refusalStep);
+
+  t.deepEqual([explainsRefusal(withoutBlame), explainsRefusal(blamingRefusal)], [false, true]);
+  t.end();
+});
 
 test('the diagram of a node that votes twice has both votes, each with its label', (t) => {
-  const assignment = assignmentNamed('capstone-elect');
-  const forgets = ['self.votedFor = msg["from"]', 'pass'] as const;
-  const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', [forgets]));
+  // The correct node remembers whom it has voted for. This one doesn't.
+  const forgetVote = ['self.votedFor = msg["from"]', 'pass'];
+  const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', [forgetVote]));
   t.teardown(() => node.stop());
-  const properties = assignment.rubric.checks
-    .map(({ property }) => property)
+  const properties = assignmentNamed('capstone-elect')
+    .rubric.checks.map(({ property }) => property)
     .filter(({ name }) => name === 'A vote counts for one candidate');
-  const trace = recordAny(node, { nodes: ['A', 'B', 'C'], properties }, (run) => {
+  // C votes for B in step 2, and for A in step 4.
+  const trace = record(node, { nodes: ['A', 'B', 'C'], properties }, (run) => {
     for (const candidate of ['B', 'A']) {
       run.timeout(candidate);
       run.deliver('RequestVote', candidate, 'C');
     }
   });
-  const { picture } = writeRunTrace(trace, { folder: createEmptyFolder(t) }, 2);
-  t.equal(picture.match(/>my vote</g)?.length, 2);
-  const words = picture.replace(/(<[^>]*>|\s)+/g, ' ');
-  t.match(words, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);
+  const blamedStep = 2;
+
+  const { picture } = writeRunTrace(trace, { folder: createEmptyFolder(t) }, blamedStep);
+
+  t.equal(picture.match(/>my vote</g)?.length, 2, 'both replies are labeled "my vote"');
+  const textWithoutTags = picture.replace(/(<[^>]*>|\s)+/g, ' ');
+  // The text of step 3, "A's election timer runs out. …", is in between.
+  t.match(textWithoutTags, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);
   t.end();
 });

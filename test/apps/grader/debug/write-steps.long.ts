@@ -1,4 +1,7 @@
-// The steps of a failing run in the student's debugger: what each request holds, and where the printed command stops.
+// A student can repeat a step of a failing run in a debugger. For each step, the grader saves a
+// request: the input of the node's `init` or `step`, as steps/<number>.json. Its verdict has a line
+// "Debug step 4: <command>". These tests check the requests, and run such commands in the real
+// debuggers: `node inspect`, Python's pdb, and Go's Delve (dlv).
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,136 +19,184 @@ import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { runCliIn } from '../../cli/short-gradings.ts';
 import { createFolderWith } from '../handed-in.ts';
 
+/** The student's folder. Its name has a quote and spaces, which a command must escape. */
 const project = mkdtempSync(join(tmpdir(), "raft's steps "));
 test.onFinish(() => rmSync(project, { recursive: true, force: true }));
 
-const typed = (...args: string[]) => runCliIn(project, args).stdout;
+/** Runs raft-notebook in the student's folder, and returns what it prints. */
+const runInProject = (...args) => runCliIn(project, args).stdout;
 
-/** Types each line once the debugger has said what it waits for. Returns all that it says. */
-async function session(command: string, cwd: string, ...turns: [awaited: RegExp, line: string][]) {
+const quickFlags = ['--skip-types', '--seed', '1'];
+
+/** Turns the relative imports of a file in this repository into those of a student's project. */
+const withPackageImports = (source) => source.replaceAll('../../', 'raft-notebook/');
+
+/**
+ * Runs a shell command, and returns all that it prints. For each turn, it waits until the new
+ * output matches `after`, and then types a line.
+ */
+async function runDebugger(command, cwd, turns) {
   const child = spawn('sh', ['-c', command], { cwd, timeout: 120_000 });
-  let said = '';
-  let answered = 0;
-  child.stdout.on('data', (chunk: Buffer) => {
-    said += chunk.toString();
-    if (!turns[0]?.[0].test(said.slice(answered))) return;
-    answered = said.length;
-    child.stdin.write(`${turns.shift()?.[1]}\n`);
+  const remainingTurns = [...turns];
+  let output = '';
+  let answeredUpTo = 0;
+  child.stdout.on('data', (chunk) => {
+    output += chunk.toString();
+    if (!remainingTurns[0]?.after.test(output.slice(answeredUpTo))) return;
+
+    const turn = remainingTurns.shift();
+    answeredUpTo = output.length;
+    child.stdin.write(`${turn.type}\n`);
   });
   await once(child, 'close');
-  return said;
+  return output;
 }
 
-const trust: [RegExp, string] = [/outside the sandbox[^]*\[y\/N\]/, 'y'];
+// At a stop, `node inspect` prints "break in ada.ts:53", pdb prints "(Pdb)", and Delve marks the
+// line with "=>". In each, `c` continues. The program then prints the node's answer as JSON.
+const trustFile = { after: /outside the sandbox[^]*\[y\/N\]/, type: 'y' };
+const continueNode = { after: /break in/, type: 'c' };
+const quitNodeAfterAnswer = { after: /"effects"/, type: '.exit' };
+const continuePdb = { after: /\(Pdb\)/, type: 'c' };
+const continueDelve = { after: /=>/, type: 'c' };
+const quitAfterAnswer = { after: /"state"/, type: 'q' };
 
-/** It forgets its vote in a crash. It also deletes a field in every other step, which no trace records. */
-const forgetful = withEdits(nodeAfter(5), [
+/** Delve needs this flag to read its commands from a pipe. */
+const delveFlag = ' --allow-non-terminal-interactive';
+
+/** For "Debug step 4: node …/steps/debug.cjs ada.ts …/steps/4.json": the step, and the command. */
+function parseDebugLine(verdict) {
+  const [, step, command = ''] = /^Debug step (\d+): (.*)/m.exec(verdict) ?? [];
+  return { step, command };
+}
+
+/** Asserts that a verdict's two commands, to see the run and to debug it, name the same step. */
+function assertCommandsAgree(t, verdict) {
+  const { step } = parseDebugLine(verdict);
+  // "See this run: … --step 4\nDebug step 4: … graded/runs/03-voting/steps/4.json"
+  t.match(verdict, new RegExp(`--step ${step}\\nDebug step .*/${step}.json`));
+}
+
+/** A complete capstone node (5 is the number of milestones), with two edits. */
+const forgetfulNode = withEdits(nodeAfter(5), [
+  // The bug: after a restart, it ignores the vote that it has saved.
   ['saved?.votedFor ?? null', 'null'],
+  // Every other step deletes a field. A trace doesn't record that, but a request must show it.
   ['const node = { ...before };', '$& if (before.odd) delete node.odd; else node.odd = true;'],
 ]);
-writeFileSync(join(project, 'my raft.ts'), forgetful.replaceAll('../../', 'raft-notebook/'));
-const grade = ['grade', 'capstone', 'my raft.ts', '--chapter', 'restart', '--skip-types'];
+writeFileSync(join(project, 'my raft.ts'), withPackageImports(forgetfulNode));
 
-test('each request is what the node got, also after a restart, and the command stops in its own line', async (t) => {
-  const verdict = typed(...grade, '--seed', '1');
-  const [, file = ''] = /See this run: npx raft-notebook run (\S+)/.exec(verdict) ?? [];
-  const [trace, node] = [readTrace(join(project, file)), loaded(forgetful)];
-  t.equal(file, 'graded/runs/restart/safety.trace.jsonl');
-  const released = join(project, file.replace('restart', '08-persistence'));
-  t.deepEqual(readTrace(released), trace, 'an older script finds it, too');
-  const latest = new Map<string, unknown>(Object.entries(trace.header.initial));
-  const restart = trace.steps.find(({ act }) => act.type === 'restart');
-  t.ok(restart, 'the run has a restart');
+const gradeForgetfulNode = (...flags) =>
+  runInProject('grade', 'capstone', 'my raft.ts', '--chapter', 'restart', ...quickFlags, ...flags);
+
+/**
+ * Replays the saved requests of a run on `node`. Asserts that each has the state in which the
+ * node's previous step left it, and leads to the effects that the trace has recorded.
+ */
+function assertRequestsReplayRun(t, node, trace, stepsFolder) {
+  const stateByNode = new Map(Object.entries(trace.header.initial));
+
   for (const { step, act, node: id = '', event, effects = [] } of trace.steps) {
-    if (!event && act.type !== 'restart') continue;
-    const request = JSON.parse(readFileSync(join(project, file, `../steps/${step}.json`), 'utf8'));
+    const hasNodeRun = event || act.type === 'restart';
+    if (!hasNodeRun) continue;
+    const request = JSON.parse(readFileSync(join(stepsFolder, `${step}.json`), 'utf8'));
+
     if (request.init) {
       const { peers, saved } = request.init;
       const recorded = computeStatesByStep(trace)[step]?.[id];
       t.deepEqual(
         [request.init.id, peers, saved.currentTerm],
         [id, recorded?.peers, recorded?.currentTerm],
+        `the ID, peers, and term of the restart in step ${step}`,
       );
-      latest.set(id, node.init(id, peers, { ...saved, log: undefined }));
+      stateByNode.set(id, node.init(id, peers, { ...saved, log: undefined }));
       continue;
     }
-    t.deepEqual(request.step, { state: latest.get(id), event }, `the request of step ${step}`);
+
+    t.deepEqual(request.step, { state: stateByNode.get(id), event }, `the request of step ${step}`);
+
     const answer = node.step(request.step.state, request.step.event);
-    t.deepLooseEqual(
-      answer.effects.slice(0, 'crashAfter' in act ? act.crashAfter : undefined),
-      effects.map((each) =>
-        each.type === 'send' ? { type: 'send', message: each.message } : each,
-      ),
+    // If the node crashes in the middle of a step, only its first effects happen.
+    const effectCount = 'crashAfter' in act ? act.crashAfter : undefined;
+    const recordedEffects = effects.map((each) =>
+      each.type === 'send' ? { type: 'send', message: each.message } : each,
     );
-    latest.set(id, answer.state);
+    t.deepLooseEqual(answer.effects.slice(0, effectCount), recordedEffects);
+    stateByNode.set(id, answer.state);
   }
-  const [, command = ''] = /^Debug step \d+: (.*)/m.exec(verdict) ?? [];
-  for (const [name, step] of [
-    ['step', 1],
-    ['init', restart?.step],
-  ] as const) {
-    const line = forgetful.split('\n').findIndex((each) => each.startsWith(`function ${name}(`));
-    const other = command.replace(/\d+\.json/, `${step}.json`);
-    const said = await session(other, project, trust, [/break in/, 'c'], [/"effects"/, '.exit']);
-    const stopped = Number(/break in .*my raft.ts:(\d+)/.exec(said)?.[1]);
-    // The first line of step is a comment.
-    t.equal(
-      stopped,
-      line + (name === 'step' ? 3 : 2),
-      `it stops in the first statement of ${name}`,
-    );
+}
+
+/** The number of the line in which `forgetfulNode` declares a function. */
+const lineOfFunction = (name) =>
+  forgetfulNode.split('\n').findIndex((line) => line.startsWith(`function ${name}(`)) + 1;
+
+test('the requests replay a run with a restart, and the debugger stops in step or init', async (t) => {
+  const verdict = gradeForgetfulNode();
+
+  // The run is saved under the milestone. For older scripts, a copy is saved under the chapter.
+  const [, traceFile = ''] = /See this run: npx raft-notebook run (\S+)/.exec(verdict) ?? [];
+  t.equal(traceFile, 'graded/runs/restart/safety.trace.jsonl');
+  const trace = readTrace(join(project, traceFile));
+  const copy = readTrace(join(project, 'graded/runs/08-persistence/safety.trace.jsonl'));
+  t.deepEqual(copy, trace, 'an older script finds it, too');
+
+  const restart = trace.steps.find(({ act }) => act.type === 'restart');
+  t.ok(restart, 'the run has a restart');
+  const stepsFolder = join(project, 'graded/runs/restart/steps');
+  assertRequestsReplayRun(t, loaded(forgetfulNode), trace, stepsFolder);
+
+  // A student debugs another step by changing the number in the command.
+  const { command } = parseDebugLine(verdict);
+  const stops = [
+    // The body of `step` begins with a line of comment.
+    { name: 'step', step: 1, firstStatementLine: lineOfFunction('step') + 2 },
+    { name: 'init', step: restart?.step, firstStatementLine: lineOfFunction('init') + 1 },
+  ];
+  for (const { name, step, firstStatementLine } of stops) {
+    const commandForStep = command.replace(/\d+\.json/, `${step}.json`);
+
+    const output = await runDebugger(commandForStep, project, [
+      trustFile,
+      continueNode,
+      quitNodeAfterAnswer,
+    ]);
+
+    const stoppedAtLine = Number(/break in .*my raft.ts:(\d+)/.exec(output)?.[1]);
+    t.equal(stoppedAtLine, firstStatementLine, `it stops at the first statement of ${name}`);
   }
 });
 
-test('a result for a platform offers no debugger', (t) => {
-  typed(...grade, '--seed', '1', '--out', 'result.txt');
+test('a result that is written to a file with --out has no command to debug', (t) => {
+  gradeForgetfulNode('--out', 'result.txt');
+
   const result = readFileSync(join(project, 'result.txt'), 'utf8');
   t.match(result, /See this run/);
   t.doesNotMatch(result, /Debug step/);
   t.end();
 });
 
-const start = { id: 'A', peers: [] };
-const state = { ...start, role: 'candidate' };
-const requests = new Map([
-  [0, JSON.stringify({ init: start })],
-  [1, JSON.stringify({ step: { state, event: { type: 'ElectionTimeout' } } })],
-]);
-
-const minorOf = (command: string) =>
-  Number(/1\.(\d+)/.exec(String(spawnSync(command, ['version']).stdout))?.[1]);
-
-const isUsable = {
-  python3: spawnSync('python3', ['--version']).status === 0,
-  // Delve refuses a Go that is newer than itself.
-  dlv: Boolean(process.env.NO_SKIPS) || minorOf('dlv') >= minorOf('go'),
-};
-
-/** The printed command, which has to be for the step at which the stepper opens. */
-function commandIn(t: test.Test, verdict: string): string {
-  const [, step, command = ''] = /^Debug step (\d+): (.*)/m.exec(verdict) ?? [];
-  t.match(verdict, new RegExp(`--step ${step}\\nDebug step .*/${step}.json`));
-  return command;
-}
-
-const quickly = ['--skip-types', '--seed', '1'];
-
-test('a verdict that marks no step offers no debugger', (t) => {
+test('a verdict that blames no particular step has no command to debug', (t) => {
+  // This leader resigns when it should send heartbeats. That is safe, but no leader lasts.
   const resigns = withEdits(readPackageFile('test/plain/figure-2.ts'), [
     [
       "'leader') sendHeartbeats(node, out)",
       "'leader') { node.role = 'follower'; out.push({ type: 'restartTimer', timer: 'election' }) }",
     ],
   ]);
-  writeFileSync(join(project, 'resigns.ts'), resigns.replaceAll('../../', 'raft-notebook/'));
-  const verdict = typed('grade', 'resigns.ts', '--chapter', '3', ...quickly);
+  writeFileSync(join(project, 'resigns.ts'), withPackageImports(resigns));
+
+  const verdict = runInProject('grade', 'resigns.ts', '--chapter', '3', ...quickFlags);
+
   t.match(verdict, /See this run/);
   t.doesNotMatch(verdict, /Debug step/);
   t.end();
 });
 
-/** One rule is written, and wrong. Its imports lead nowhere on the disk. */
-const begun = withEdits(readPackageFile('chapters/03-voting/exercise.ts'), [
+/**
+ * The exercise of chapter 3, with only the rule grant-vote filled in: wrongly, since it votes for
+ * anybody. Its relative imports stay as they are, and lead nowhere in the student's folder.
+ */
+const unfinishedExercise = withEdits(readPackageFile('chapters/03-voting/exercise.ts'), [
   ["=> todo('grant-vote')", '=> request.term > 0'],
   [
     "todo('grant-vote');\n  },\n  otherwise",
@@ -153,145 +204,222 @@ const begun = withEdits(readPackageFile('chapters/03-voting/exercise.ts'), [
   ],
 ]);
 
-test('in an unfinished exercise, the command stops in the rule that is written', async (t) => {
+test('in an unfinished exercise, the debugger stops in the rule that the student wrote', async (t) => {
   mkdirSync(join(project, 'chapters/03-voting'), { recursive: true });
-  for (const file of ['ada.ts', 'chapters/03-voting/exercise.ts'])
-    writeFileSync(join(project, file), begun);
-  for (const [args, turns] of [
-    [['grade', 'ada.ts', '--chapter', '3', ...quickly], [trust]],
-    [['grade', '3', ...quickly], []],
-    [['watch', '3', '--once'], []],
-  ] as const) {
-    const command = commandIn(t, typed(...args));
-    const said = await session(
-      command,
-      project,
-      ...turns,
-      [/break in[^]*> ?\d+ /, 'c'],
-      [/break in/, 'c'],
-      [/"effects"/, '.exit'],
-    );
+  writeFileSync(join(project, 'ada.ts'), unfinishedExercise);
+  writeFileSync(join(project, 'chapters/03-voting/exercise.ts'), unfinishedExercise);
+  // A file that is passed to `grade` may be somebody else's, so the debugger asks first.
+  const cases = [
+    { args: ['grade', 'ada.ts', '--chapter', '3', ...quickFlags], firstTurns: [trustFile] },
+    { args: ['grade', '3', ...quickFlags], firstTurns: [] },
+    { args: ['watch', '3', '--once'], firstTurns: [] },
+  ];
+
+  for (const { args, firstTurns } of cases) {
+    const verdict = runInProject(...args);
+    assertCommandsAgree(t, verdict);
+
+    // The debugger stops twice. At the first stop, we wait until it has listed the current line.
+    const output = await runDebugger(parseDebugLine(verdict).command, project, [
+      ...firstTurns,
+      { after: /break in[^]*> ?\d+ /, type: 'c' },
+      continueNode,
+      quitNodeAfterAnswer,
+    ]);
+
+    // break in ada.ts:53
+    // >53     "the candidate gets my v… request.term > 0
+    // … "term":1,"voteGranted":true}}], …
     t.match(
-      said,
+      output,
       /break in .*(ada|exercise).ts[^]*\n>\d+ .*request.term > 0[^]*"voteGranted":true/,
     );
   }
 });
 
-test('in a bug hunt, the command stops in the file with the bug', async (t) => {
+test('in an exercise to find a planted bug, the debugger stops in the file with the bug', async (t) => {
   writeFileSync(join(project, 'bug.ts'), readPackageFile('chapters/04-replication/bug.ts'));
-  const command = commandIn(t, typed('watch', '4', 'bug.ts', '--bug', '--once'));
-  t.match(await session(command, project, [/break in|disconnect/, '.exit']), /break in .*bug.ts/);
+
+  const verdict = runInProject('watch', '4', 'bug.ts', '--bug', '--once');
+  assertCommandsAgree(t, verdict);
+
+  // We also quit if the program ends without a stop, so that a failure doesn't hang.
+  const output = await runDebugger(parseDebugLine(verdict).command, project, [
+    { after: /break in|disconnect/, type: '.exit' },
+  ]);
+  // "break in bug.ts:31"
+  t.match(output, /break in .*bug.ts/);
 });
 
-test('a file that was graded in the sandbox leaves it only after a yes', async (t) => {
-  const text = readFileSync(join(project, 'my raft.ts'), 'utf8');
-  writeFileSync(join(project, 'ben.ts'), `${text}\nconsole.log('It is loaded.');`);
-  const command = commandIn(t, typed('grade', 'ben.ts', '--features', 'figure-2', ...quickly));
+test('a file that was graded in the sandbox runs outside of it only after a yes', async (t) => {
+  const source = `${withPackageImports(forgetfulNode)}\nconsole.log('It is loaded.');`;
+  writeFileSync(join(project, 'ben.ts'), source);
+
+  const verdict = runInProject('grade', 'ben.ts', '--features', 'figure-2', ...quickFlags);
+  const { command } = parseDebugLine(verdict);
+  assertCommandsAgree(t, verdict);
   t.match(command, /runs\/figure-2\/steps/);
+
+  // The end of the input, an empty line, and "n" all mean no.
   for (const input of ['', '\n', 'n\n']) {
     const { status, stdout } = spawnSync('sh', ['-c', command], { cwd: project, input });
-    t.deepEqual([status, stdout.includes('It is loaded.')], [2, false]);
+
+    const wasLoaded = stdout.includes('It is loaded.');
+    t.deepEqual([status, wasLoaded], [2, false], 'it exits with 2, and does not load the file');
   }
-  const said = await session(command, project, trust, [/break in/, 'c'], [/"effects"/, '.exit']);
-  t.match(said, /It is loaded/);
-  t.match(said, /break in .*ben.ts/);
+
+  const output = await runDebugger(command, project, [
+    trustFile,
+    continueNode,
+    quitNodeAfterAnswer,
+  ]);
+  t.match(output, /It is loaded/);
+  // "break in ben.ts:43"
+  t.match(output, /break in .*ben.ts/);
 });
 
+/** The 26 of version 1.26, as `go version` or `dlv version` prints it. */
+const minorVersionOf = (tool) =>
+  Number(/1\.(\d+)/.exec(String(spawnSync(tool, ['version']).stdout))?.[1]);
+
+const hasPython = spawnSync('python3', ['--version']).status === 0;
+
+// Delve refuses a Go that is newer than itself.
+const hasDelve = Boolean(process.env.NO_SKIPS) || minorVersionOf('dlv') >= minorVersionOf('go');
+
 test(
-  'Python gets the command by milestone and by --exec',
-  { skip: !isUsable.python3 },
+  'a Python node can be debugged, as a file and with --exec',
+  { skip: !hasPython },
   async (t) => {
-    mkdirSync(join(project, 'cy'));
+    // The correct node remembers whom it has voted for. This one doesn't.
     const votesTwice = withEdits(readPackageFile('test/cases/capstone/correct.py'), [
       ['self.votedFor = msg["from"]', 'pass'],
     ]);
+    mkdirSync(join(project, 'cy'));
     writeFileSync(join(project, 'cy/raft.py'), votesTwice);
+
     for (const args of [
       ['cy/raft.py', '--chapter', 'elect', '--allow-unsandboxed'],
       ['cy', '--chapter', '3', '--exec', 'python3 raft.py'],
     ]) {
-      const [, command = ''] =
-        /^Debug step \d+: (.*)/m.exec(typed('grade', ...args, ...quickly)) ?? [];
-      t.match(
-        await session(command, project, [/\(Pdb\)/, 'c']),
-        /raft.py\(\d+\)[^]*"voteGranted": ?true/,
-      );
+      const verdict = runInProject('grade', ...args, ...quickFlags);
+
+      const output = await runDebugger(parseDebugLine(verdict).command, project, [continuePdb]);
+
+      // The stop, "> …/cy/raft.py(216)<module>()", and then an answer with `"voteGranted": true`.
+      t.match(output, /raft.py\(\d+\)[^]*"voteGranted": ?true/);
     }
   },
 );
 
-for (const [ending, tool, prompt, functions] of [
-  ['py', 'python3', /\(Pdb\)/, [/raft.py\(\d+\)init\(\)/, /raft.py\(\d+\)step\(\)/]],
-  ['go', 'dlv', /=>/, [/> .*main.initialize\(\)/, /> .*main.step\(\)/]],
-] as const) {
-  const skip = !isUsable[tool];
-  const piped = tool === 'dlv' ? ' --allow-non-terminal-interactive' : '';
-  test(`${tool} stops in the functions of each released starter`, { skip }, async (t) => {
-    const program = join(project, `raft.${ending}`);
-    for (const starter of [
-      readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`),
-      gunzipSync(
-        readFileSync(join(packageRoot, `test/released/f3cd4f9e/starters/raft.${ending}.gz`)),
-      ),
-    ]) {
+// The remaining tests grade nothing. They debug one of these two made-up requests, mostly in a
+// starter: the skeleton that a student gets for the capstone.
+const initRequestStep = 0;
+const timeoutRequestStep = 1;
+const candidate = { id: 'A', peers: [], role: 'candidate' };
+const timeout = { type: 'ElectionTimeout' };
+const requests = new Map([
+  [initRequestStep, JSON.stringify({ init: { id: 'A', peers: [] } })],
+  [timeoutRequestStep, JSON.stringify({ step: { state: candidate, event: timeout } })],
+]);
+
+/** Writes `requests` into the folder, and returns the command that debugs one of them. */
+function prepareDebugging(folder, program, step) {
+  const { debug } = writeDebugSteps(requests, { folder, program }, 'chapter', [step]);
+  return debug?.command;
+}
+
+/** The starters of two earlier releases, on which students may have built their programs. */
+const readReleasedStarters = (extension) => [
+  readPackageFile(`test/released/6ed37a5d/starter.${extension}.txt`),
+  gunzipSync(
+    readFileSync(join(packageRoot, `test/released/f3cd4f9e/starters/raft.${extension}.gz`)),
+  ),
+];
+
+const debuggersOfStarters = [
+  {
+    tool: 'pdb',
+    extension: 'py',
+    skip: !hasPython,
+    flags: '',
+    continueTurn: continuePdb,
+    // "> …/raft.py(15)init()"
+    stops: [
+      { step: initRequestStep, expected: /raft.py\(\d+\)init\(\)/ },
+      { step: timeoutRequestStep, expected: /raft.py\(\d+\)step\(\)/ },
+    ],
+  },
+  {
+    tool: 'dlv',
+    extension: 'go',
+    skip: !hasDelve,
+    flags: delveFlag,
+    continueTurn: continueDelve,
+    // "> [Breakpoint 1] main.initialize() …/raft.go:32"
+    stops: [
+      { step: initRequestStep, expected: /> .*main.initialize\(\)/ },
+      { step: timeoutRequestStep, expected: /> .*main.step\(\)/ },
+    ],
+  },
+];
+
+for (const { tool, extension, skip, flags, continueTurn, stops } of debuggersOfStarters) {
+  test(`${tool} stops in init and in step of each released starter`, { skip }, async (t) => {
+    const program = join(project, `raft.${extension}`);
+
+    for (const starter of readReleasedStarters(extension)) {
       writeFileSync(program, starter);
-      for (const [step, stop] of functions.entries()) {
-        const { debug } = writeDebugSteps(requests, { folder: project, program }, 'chapter', [
-          step,
-        ]);
-        const said = await session(
-          `${debug?.command}${piped}`,
-          '.',
-          [prompt, 'c'],
-          [/"state"/, 'q'],
-        );
-        t.match(said, stop);
-        t.match(said, /"state": ?\{"id": ?"A"/);
+      for (const { step, expected } of stops) {
+        const command = `${prepareDebugging(project, program, step)}${flags}`;
+
+        const output = await runDebugger(command, '.', [continueTurn, quitAfterAnswer]);
+
+        t.match(output, expected);
+        // The answer has `"state": {"id": "A", …`, in Go without the spaces.
+        t.match(output, /"state": ?\{"id": ?"A"/);
       }
     }
   });
 }
 
-test('dlv stops in a step that is in another file', { skip: !isUsable.dlv }, async (t) => {
+test('dlv stops in a function `step` that is in another file', { skip: !hasDelve }, async (t) => {
   const starter = readPackageFile('starters/capstone/raft.go');
-  const [step] = /^func step[^]*?^\}/m.exec(starter);
+  const [stepFunction] = /^func step[^]*?^\}/m.exec(starter);
   const folder = createFolderWith({
-    'raft.go': starter.replace(step, ''),
-    'step.go': `package main\n${step}`,
+    'raft.go': starter.replace(stepFunction, ''),
+    'step.go': `package main\n${stepFunction}`,
+    // This copy declares everything again, so the build would fail if it were included.
     'old.go': starter,
   });
-  const { debug } = writeDebugSteps(
-    requests,
-    { folder, program: join(folder, 'raft.go') },
-    'chapter',
-    [1],
-  );
-  const command = `${debug?.command} --allow-non-terminal-interactive`;
-  t.match(await session(command, '.', [/=>/, 'c'], [/"state"/, 'q']), /main.step\(\) .*step.go:2/);
+  const command = prepareDebugging(folder, join(folder, 'raft.go'), timeoutRequestStep);
+
+  const output = await runDebugger(`${command}${delveFlag}`, '.', [continueDelve, quitAfterAnswer]);
+
+  // "> [Breakpoint 2] main.step() …/step.go:2"
+  t.match(output, /main.step\(\) .*step.go:2/);
 });
 
-/** The command that takes a step of this program in its debugger. */
-function debugging(name: string, text: string): string {
-  const program = join(project, name);
-  writeFileSync(program, text);
-  // Only the compiled command writes a debug.cjs that plain Node can run.
-  const compiled: { writeDebugSteps: typeof writeDebugSteps } = require(
-    join(packageRoot, 'dist/apps/grader/debug/write-steps.js'),
+/** Saves a program in the student's folder, and returns the command that debugs its `step`. */
+function saveForDebugging(fileName, source) {
+  const program = join(project, fileName);
+  writeFileSync(program, source);
+
+  // Only the compiled module writes a debug.cjs that plain Node can run.
+  const compiled = require(join(packageRoot, 'dist/apps/grader/debug/write-steps.js'));
+  const { debug } = compiled.writeDebugSteps(
+    requests,
+    { folder: project, program },
+    'chapter',
+    [timeoutRequestStep],
+    'chapters/08-persistence/exercise',
   );
-  return (
-    compiled.writeDebugSteps(
-      requests,
-      { folder: project, program },
-      'chapter',
-      [1],
-      'chapters/08-persistence/exercise',
-    ).debug?.command ?? ''
-  );
+  return debug?.command ?? '';
 }
 
-test('a program in pdb is the module __main__', { skip: !isUsable.python3 }, async (t) => {
-  const text = `from __future__ import annotations
+test('in pdb, a program runs as the module __main__', { skip: !hasPython }, async (t) => {
+  // Pickling and type hints both look up the class in the module __main__.
+  const source = `from __future__ import annotations
 import pickle, typing, __main__
 from dataclasses import dataclass
 from typing import ClassVar
@@ -304,58 +432,94 @@ class Entry:
 
 print(pickle.loads(pickle.dumps(Entry(2, None))), typing.get_type_hints(Entry)["previous"], vars(__main__) is globals())
 ${readPackageFile('starters/capstone/raft.py')}`;
-  const said = await session(debugging('main.py', text), '.', [/\(Pdb\)/, 'c']);
-  t.match(said, /Entry\(term=2, previous=None\) <class '__main__.Entry'> True/);
-  t.match(said, /main.py\(\d+\)step\(\)[^]*"effects"/);
+  const command = saveForDebugging('main.py', source);
+
+  const output = await runDebugger(command, '.', [continuePdb]);
+
+  t.match(output, /Entry\(term=2, previous=None\) <class '__main__.Entry'> True/);
+  // The stop, "> …/main.py(35)step()", and then the answer, `{"effects": [], …`.
+  t.match(output, /main.py\(\d+\)step\(\)[^]*"effects"/);
 });
 
-/** The commands in a column of the lesson's table, from top to bottom. */
-function lessonCommands(column: number): string[] {
-  const [, section = ''] = readPackageFile('chapters/capstone/README.md').split(
-    'step in a debugger\n',
-  );
-  const rows = /(^\|.*\n)+/m.exec(section)?.[0].trim().split('\n').slice(2) ?? [];
-  return rows.flatMap(
-    (row) =>
-      row
-        .split('|')
-        [column + 2]?.split('`')
-        .filter((_, at) => at % 2) ?? [],
-  );
+/**
+ * Reads one debugger's commands from the table under "Take the step in a debugger" in the
+ * capstone's lesson. From top to bottom, they show the state, run two lines, show the role, run on
+ * to line 80, and quit. Column 0 has the descriptions.
+ */
+function readLessonCommands(column) {
+  const lesson = readPackageFile('chapters/capstone/README.md');
+  const [, section = ''] = lesson.split('step in a debugger\n');
+  const tableLines = /(^\|.*\n)+/m.exec(section)?.[0].trim().split('\n') ?? [];
+  const rowsBelowHeader = tableLines.slice(2);
+
+  return rowsBelowHeader.flatMap((row) => {
+    const cell = row.split('|').slice(1)[column] ?? '';
+    return [...cell.matchAll(/`([^`]*)`/g)].map(([, command]) => command);
+  });
 }
 
-for (const [column, { ending, skip, flags = '', stop, prompt }] of [
-  { ending: 'ts', skip: false, stop: /> ?\d+ [^]*debug> $/, prompt: /\n[^]*debug> $/ },
-  { ending: 'py', skip: !isUsable.python3, stop: /\(Pdb\) $/, prompt: /\(Pdb\) $/ },
+/** The starter, with enough harmless statements in `step` that it returns on line 80. */
+function padStarterToLine80(extension, statement) {
+  const starter = withPackageImports(readPackageFile(`starters/capstone/raft.${extension}`));
+  const [beforeReturn = '', fromReturn = ''] = starter.split(/^(?=[ \t]+return .*effects)/m);
+  const lineOfReturn = beforeReturn.split('\n').length;
+  return beforeReturn + `${statement}\n`.repeat(80 - lineOfReturn) + fromReturn;
+}
+
+// A debugger is ready for the next command when its output matches `stopped`, if the program has
+// just been running, and otherwise when it matches `answered`.
+const lessonDebuggers = [
   {
-    ending: 'go',
-    skip: !isUsable.dlv,
-    flags: ' --allow-non-terminal-interactive',
-    stop: /\(dlv\) $/,
-    prompt: /\(dlv\) $/,
+    extension: 'ts',
+    column: 1,
+    skip: false,
+    statement: 'effects.length = 0;',
+    // `node inspect` may prompt early, so we also wait for a listing (">80 …") or a line of output.
+    stopped: /> ?\d+ [^]*debug> $/,
+    answered: /\n[^]*debug> $/,
   },
-].entries())
-  test(`the lesson's commands work from the first stop in raft.${ending}`, { skip }, async (t) => {
-    // The starter, with a few statements to step through, and with the end of its step on line 80.
-    const [head = '', tail = ''] = readPackageFile(`starters/capstone/raft.${ending}`)
-      .replaceAll('../../', 'raft-notebook/')
-      .split(/^(?=[ \t]+return .*effects)/m);
-    const statement = {
-      ts: 'effects.length = 0;',
-      py: '    effects = []',
-      go: 'effects = effects[:0]',
-    }[ending];
-    const text = head + `${statement}\n`.repeat(80 - head.split('\n').length) + tail;
-    const turns = lessonCommands(column).map((line, at, all): [RegExp, string] => [
-      /^[nsc]$/.test(all[at - 1] ?? 'c') ? stop : prompt,
-      line,
-    ]);
-    const said = await session(
-      `${debugging(`lesson.${ending}`, text)}${flags} 2>&1`,
-      '.',
-      ...turns,
-    );
-    t.doesNotMatch(said, /Error|failed/, 'no command fails');
-    t.equal(said.match(/candidate/g)?.length, 2, 'it shows the state, and then the role');
-    t.match(said, /(break in|>) .*lesson\.\w+[:(]80\b/, 'it stops on line 80');
+  {
+    extension: 'py',
+    column: 2,
+    skip: !hasPython,
+    statement: '    effects = []',
+    stopped: /\(Pdb\) $/,
+    answered: /\(Pdb\) $/,
+  },
+  {
+    extension: 'go',
+    column: 3,
+    skip: !hasDelve,
+    flags: delveFlag,
+    statement: 'effects = effects[:0]',
+    stopped: /\(dlv\) $/,
+    answered: /\(dlv\) $/,
+  },
+];
+
+for (const {
+  extension,
+  column,
+  skip,
+  flags = '',
+  statement,
+  stopped,
+  answered,
+} of lessonDebuggers) {
+  test(`the lesson's debugger commands work in raft.${extension}`, { skip }, async (t) => {
+    const source = padStarterToLine80(extension, statement);
+    const command = saveForDebugging(`lesson.${extension}`, source);
+    const lines = readLessonCommands(column);
+    const turns = lines.map((line, index) => {
+      const hasProgramRun = index === 0 || ['n', 's', 'c'].includes(lines[index - 1]);
+      return { after: hasProgramRun ? stopped : answered, type: line };
+    });
+
+    const output = await runDebugger(`${command}${flags} 2>&1`, '.', turns);
+
+    t.doesNotMatch(output, /Error|failed/, 'no command fails');
+    t.equal(output.match(/candidate/g)?.length, 2, 'it shows the state, and then the role');
+    // "break in …/lesson.ts:80", "> …/lesson.py(80)step()", or "> … main.step() …/lesson.go:80"
+    t.match(output, /(break in|>) .*lesson\.\w+[:(]80\b/, 'it stops on line 80');
   });
+}

@@ -1,4 +1,7 @@
-// A task shows the code that it inherits, and asks only for what is new.
+// A chapter's rule may refine a rule of an earlier chapter, and then inherits code that is not in
+// the exercise. For each such rule, `collectInheritedCode` returns that code (`lines`), and a
+// sentence about what the student must add (`task`). A rule has conditions and actions; an `also`
+// is an action that runs after the inherited one.
 
 import test from 'tape';
 import { collectInheritedCode } from '../../../../apps/grader/exercises/inherited.ts';
@@ -9,41 +12,59 @@ import { listGaps } from '../../../../lib/exercise/gaps.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-test('a task shows what all earlier chapters do, and nothing of its solution', (t) => {
+test('start-election in chapter 2 shows the code of chapter 1, but not the solution', (t) => {
   const { lines, task } = collectInheritedCode(chapterNamed('02-terms'))['start-election'];
-  t.match(lines.join('\n'), /role = 'candidate'/);
-  t.doesNotMatch(lines.join('\n'), /currentTerm/);
+
+  const code = lines.join('\n');
+  t.match(code, /role = 'candidate'/, 'chapter 1 changes the role');
+  t.doesNotMatch(code, /currentTerm/, 'the term is left to the student');
   t.match(task, /only what is new: the node starts a new term/);
   t.end();
 });
 
-test('a task shows `last` if its rule inherits that', (t) => {
+test('the flag `last` is shown only for a rule that inherits it', (t) => {
   const inherited = collectInheritedCode(chapterNamed('13-database'));
 
+  // "last: true, // If this rule fires, later rules don't see the event."
   t.match(inherited['read-by-index'].lines.join('\n'), /^last: true, .*later rules don't see/m);
   t.doesNotMatch(inherited['append-command'].lines.join('\n'), /last: true/);
   t.end();
 });
 
-longTest('each task shows the conditions that it keeps, and each `also` says what it adds', (t) => {
+/** The rules that a chapter's exercise leaves to the student, and that refine an earlier rule. */
+const listRefiningRules = (chapter) =>
+  listGaps(chapter)
+    .map(({ rule }) => rule)
+    .filter((rule) => rule.refines);
+
+longTest('every refining rule shows the conditions that it inherits, and no new one', (t) => {
   for (const chapter of gradedChapters) {
     const inherited = collectInheritedCode(chapter);
-    const rules = listGaps(chapter).flatMap(({ rule }) => (rule.refines ? rule : []));
-    for (const { name, conditions, refines } of rules) {
+
+    for (const { name, conditions, refines } of listRefiningRules(chapter)) {
+      // No code is shown if the student writes only a function that the rule calls.
       const task = chapter.tasks?.[name];
-      // The student writes only a function that this rule calls.
-      if (task && !task.when && !task.writes.some(isActionName)) continue;
+      const writesOnlyHelper = task && !task.when && !task.writes.some(isActionName);
+      if (writesOnlyHelper) continue;
+
       const code = inherited[name].lines.join('\n');
-      t.deepEqual(
-        conditions.filter((each) => code.includes(each.name)),
-        conditions.filter((each) => refines.conditions.includes(each)),
-        `${chapter.name} ${name}`,
-      );
+      const shownConditions = conditions.filter((each) => code.includes(each.name));
+      const inheritedConditions = conditions.filter((each) => refines.conditions.includes(each));
+      t.deepEqual(shownConditions, inheritedConditions, `${chapter.name} ${name}`);
     }
-    const adding = rules
-      .map(({ name }) => name)
-      .filter((name) => !chapter.tasks?.[name] && inherited[name].task.includes('`also`'));
-    for (const name of adding) t.ok(exercisePlans[chapter.name].adds[name], name);
+  }
+  t.end();
+});
+
+longTest('if a student must write an `also`, the exercise says what it adds', (t) => {
+  for (const chapter of gradedChapters) {
+    const inherited = collectInheritedCode(chapter);
+
+    for (const { name } of listRefiningRules(chapter)) {
+      // An entry in `chapter.tasks` leaves it to the student to work out what is new.
+      const needsDescription = !chapter.tasks?.[name] && inherited[name].task.includes('`also`');
+      if (needsDescription) t.ok(exercisePlans[chapter.name].adds[name], name);
+    }
   }
   t.end();
 });

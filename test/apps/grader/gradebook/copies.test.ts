@@ -1,4 +1,5 @@
-// A copy of our solution is found however it was saved, and a solved exercise is no copy.
+// Our solutions are public, so the gradebook tells the instructor if a student hands one in. A copy
+// must be found however it was saved, and an exercise that is solved correctly must not be flagged.
 
 import test from 'tape';
 import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies.ts';
@@ -10,40 +11,56 @@ import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const chapter = chapterNamed('02-terms');
-const ours = readPackageFile('chapters/02-terms/terms.ts');
+const ourSolution = readPackageFile('chapters/02-terms/terms.ts');
 
-async function copiesIn(exercise, others = {}) {
-  const folder = createFolderWith({ 'exercise.ts': exercise, ...others });
+/** Hands in these files for chapter 2. Returns the notes about copies, or '' if there are none. */
+async function describeCopiesIn(files) {
+  const folder = createFolderWith(files);
   const { exercises } = await openSubmissionAtPath(folder, { chapters: [chapter] });
   return describeSolutionCopies(chapter, exercises.get(chapter).submitted).join('\n');
 }
 
-test('a copy is found however it was saved', async (t) => {
-  for (const [how, saved] of Object.entries({
-    unchanged: ours,
-    'BOM and CRLF': `\uFEFF${ours.replaceAll('\n', '\r\n')}`,
-    'UTF-16': Buffer.from(`\uFEFF${ours}`, 'utf16le'),
-    'Latin-1': Buffer.from(ours, 'latin1'),
-    tabs: ours.replaceAll('  ', '\t').trim(),
-    'with the imports of a project': ours.replaceAll('../../', 'raft-notebook/'),
-  }))
-    t.match(await copiesIn(saved), /exercise\.ts is a copy .* chapters\/02-terms\/terms\.ts/, how);
+test('a copy of our solution is found, whatever its encoding, spacing, or imports', async (t) => {
+  const copies = {
+    unchanged: ourSolution,
+    'BOM and CRLF': `\uFEFF${ourSolution.replaceAll('\n', '\r\n')}`,
+    'UTF-16': Buffer.from(`\uFEFF${ourSolution}`, 'utf16le'),
+    'Latin-1': Buffer.from(ourSolution, 'latin1'),
+    tabs: ourSolution.replaceAll('  ', '\t').trim(),
+    'with the imports of a project': ourSolution.replaceAll('../../', 'raft-notebook/'),
+  };
+
+  for (const [label, copy] of Object.entries(copies)) {
+    const notes = await describeCopiesIn({ 'exercise.ts': copy });
+
+    // "The file exercise.ts is a copy of the notebook's solution, chapters/02-terms/terms.ts."
+    t.match(notes, /exercise\.ts is a copy .* chapters\/02-terms\/terms\.ts/, label);
+  }
 });
 
-longTest('so is a copy of Raft in one file, also from a later chapter', async (t) => {
-  t.match(
-    await copiesIn(readPackageFile('traces/08-persistence/raft.ts')),
-    /08-persistence\/raft\.ts/,
-  );
+longTest("a copy of a later chapter's solution, merged into one file, is found", async (t) => {
+  const mergedSolution = readPackageFile('traces/08-persistence/raft.ts');
+
+  const notes = await describeCopiesIn({ 'exercise.ts': mergedSolution });
+
+  t.match(notes, /is a copy of the notebook's solution, traces\/08-persistence\/raft\.ts/);
 });
 
 test("an imported file may be an earlier chapter's solution, but not this chapter's", async (t) => {
-  const importing = (text) => copiesIn("export * from './mine.ts';", { 'mine.ts': text });
-  t.match(await importing(ours), /mine\.ts is a copy/);
-  t.equal(await importing(readPackageFile('chapters/01-roles/roles.ts')), '');
+  const exercise = { 'exercise.ts': "export * from './mine.ts';" };
+  const earlierSolution = readPackageFile('chapters/01-roles/roles.ts');
+
+  const withThisSolution = await describeCopiesIn({ ...exercise, 'mine.ts': ourSolution });
+  const withEarlierSolution = await describeCopiesIn({ ...exercise, 'mine.ts': earlierSolution });
+
+  t.match(withThisSolution, /mine\.ts is a copy/);
+  t.equal(withEarlierSolution, '');
 });
 
-test('an exercise that is solved with exactly our code is no copy', async (t) => {
-  const { text } = fillInExercise(chapter, readPackageFile('chapters/02-terms/exercise.ts'));
-  t.equal(await copiesIn(text), '');
+test('an exercise whose blanks are filled in with exactly our code is not flagged', async (t) => {
+  const solved = fillInExercise(chapter, readPackageFile('chapters/02-terms/exercise.ts'));
+
+  const notes = await describeCopiesIn({ 'exercise.ts': solved.text });
+
+  t.equal(notes, '');
 });

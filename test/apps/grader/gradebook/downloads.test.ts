@@ -1,6 +1,9 @@
-// Grading a class merges, invents, or doubles no student silently, and knows whose files are whose.
+// `grade --all` takes downloads: folders or zip files with one entry for each student. A student's
+// own project looks much the same, but its entries are not students. These tests check that no
+// student is merged, invented, or counted twice without a warning, and that no teacher's file is
+// lost.
 
-import { readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
@@ -11,154 +14,286 @@ import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-/** Stands in for the judge, which is not the subject here. */
-const workers = Object.assign(new Workers(0), { run: async () => ({ results: [] }) });
+/** Workers that run no node, because points are not the subject here. */
+const idleWorkers = Object.assign(new Workers(0), { run: async () => ({ results: [] }) });
 
-const flags = ['--all', '--chapter', '1', '--seed', '1', '--skip-types'];
-const grade = (words, out = createFolderWith({}), judge = workers) =>
-  gradeWithArguments([...words, ...flags, '--out', out], judge).then(({ text }) => text, String);
+/** Runs `grade --all` with these arguments. Returns what it prints, or the error if it refuses. */
+async function gradeClass(args, { out = createFolderWith({}), workers = idleWorkers } = {}) {
+  const flags = ['--all', '--chapter', '1', '--seed', '1', '--skip-types', '--out', out];
+  try {
+    const { text } = await gradeWithArguments([...args, ...flags], workers);
+    return text;
+  } catch (error) {
+    return String(error);
+  }
+}
 
-async function studentsIn(...words) {
+/** Grades these downloads, and returns the names of the gradebook's rows. */
+async function findStudents(...downloads) {
   const out = createFolderWith({});
-  await grade(words, out);
+  await gradeClass(downloads, { out });
   return new ResultsFolder(out, 'text').earlierRows.map(({ name }) => name);
 }
 
-const node = 'export const init = () => ({}); export const step = (state) => ({ state });';
-const nodes = (...names) => Object.fromEntries(names.map((name) => [name, node]));
-const saved = (zip) => join(createFolderWith({ 'late.zip': zip }), 'late.zip');
+const nodeSource = 'export const init = () => ({}); export const step = (state) => ({ state });';
+
+/** Files with these paths, each of which contains a node. */
+const nodeFiles = (...paths) => Object.fromEntries(paths.map((path) => [path, nodeSource]));
+
+/** Saves the bytes of a zip file, and returns its path. */
+const saveZip = (bytes) => join(createFolderWith({ 'late.zip': bytes }), 'late.zip');
+
+const zipOfNodes = async (...paths) => saveZip(await zipFiles(nodeFiles(...paths)));
+
+/** The places where a student's project may keep its exercise. */
+const exercisePaths = ['chapters/01-roles/exercise.ts', 'src/exercise.ts', 'exercise.ts'];
+
+const zipProject = (exercisePath) =>
+  zipFiles({ [exercisePath]: nodeSource, 'util.ts': '', 'package.json': '{}' });
+
+/** A folder with two projects: the folder `ada`, and `bob.zip`. */
+const folderOfProjects = async (exercisePath) =>
+  createFolderWith({
+    ...nodeFiles(`ada/${exercisePath}`),
+    'bob.zip': await zipProject(exercisePath),
+  });
+
+longTest('two projects are refused as downloads, and the suggested command works', async (t) => {
+  for (const exercisePath of exercisePaths) {
+    const folder = await folderOfProjects(exercisePath);
+
+    const refusal = await gradeClass([join(folder, 'ada'), join(folder, 'bob.zip')]);
+
+    // The refusal ends with a command such as `npx raft-notebook grade /tmp/projects --all`.
+    const suggestedPath = /grade (?:-- )?['"]?(.*?)['"]? --all$/.exec(refusal)?.[1];
+    const students = suggestedPath ? await findStudents(suggestedPath) : refusal;
+    t.deepEqual(students, ['ada', 'bob'], exercisePath);
+  }
+});
 
 longTest(
-  'projects are refused as downloads, and the command in the refusal grades each student',
+  'one of two projects is refused as a download, but graded in its own folder',
   async (t) => {
-    for (const file of ['chapters/01-roles/exercise.ts', 'src/exercise.ts', 'exercise.ts']) {
-      const zip = await zipFiles({ [file]: node, 'util.ts': '', 'package.json': '{}' });
-      const repos = createFolderWith({ ...nodes(`ada/${file}`), 'bob.zip': zip });
-      const refusal = await grade(readdirSync(repos).map((name) => join(repos, name)));
-      const [, path = ''] = /grade (?:-- )?['"]?(.*?)['"]? --all$/.exec(refusal) ?? [];
-      t.deepEqual(path && (await studentsIn(path)), ['ada', 'bob'], file);
-      t.match(await grade([join(repos, 'bob.zip')]), /Move the project into a folder/);
-      const late = createFolderWith({});
-      renameSync(join(repos, 'bob.zip'), join(late, 'bob.zip'));
-      t.deepEqual(await studentsIn(late), ['bob']);
+    for (const exercisePath of exercisePaths) {
+      const sharedFolder = await folderOfProjects(exercisePath);
+      const ownFolder = createFolderWith({ 'bob.zip': await zipProject(exercisePath) });
+
+      const refusal = await gradeClass([join(sharedFolder, 'bob.zip')]);
+      const students = await findStudents(ownFolder);
+
+      // It can't suggest the folder around bob.zip, because that would grade ada, too.
+      t.match(refusal, /Move the project into a folder/, exercisePath);
+      t.deepEqual(students, ['bob'], exercisePath);
     }
   },
 );
 
 longTest(
-  "one student's named folder is a download, and so is a class with a project's names",
+  "a zip file with a single student is a download if the student's name is in it",
   async (t) => {
-    for (const file of ['bob/src/exercise.ts', 'late/bob/raft.ts', 'hw/capstone/bob.ts'])
-      t.deepEqual(await studentsIn(saved(await zipFiles(nodes(file)))), ['bob'], file);
-    const downloads = [nodes('ada.ts', 'exercise.ts'), nodes('exercise.ts')].map(createFolderWith);
-    t.deepEqual(await studentsIn(...downloads), ['ada', 'exercise']);
-    const withoutNodes = createFolderWith({ 'ada.ts': '', 'exercise.ts': '' });
-    t.deepEqual(await studentsIn(withoutNodes), ['ada', 'exercise']);
-    t.match(
-      await grade([createFolderWith(nodes('ada.ts', 'src/exercise.ts'))]),
-      /it is only part of a project/,
-    );
+    for (const path of ['bob/src/exercise.ts', 'late/bob/raft.ts', 'hw/capstone/bob.ts']) {
+      const download = await zipOfNodes(path);
+
+      t.deepEqual(await findStudents(download), ['bob'], path);
+    }
   },
 );
 
-test("a class in a language that we can't read is not taken for one project", async (t) => {
-  const scripts = { 'ada.rb': '', 'bob.rb': '' };
-  t.equal((await studentsIn(createFolderWith({ ...scripts, 'node.py': '' }))).length, 3);
-  for (const [paths, count] of [
-    [['hw/capstone/ada.rb', 'hw/capstone/bob.rb'], 2],
-    [['bob/src/log.rb', 'bob/src/vote.rb'], 1],
-  ])
-    t.equal((await studentsIn(saved(await zipFiles(nodes(...paths))))).length, count, paths[0]);
-  t.match(
-    await grade([createFolderWith({ 'node.py': '', 'run.sh': '' })]),
-    /a single student's project/,
-  );
+longTest('an exercise.ts next to ada.ts is another student, not a sign of a project', async (t) => {
+  const onTime = createFolderWith(nodeFiles('ada.ts', 'exercise.ts'));
+  const late = createFolderWith(nodeFiles('exercise.ts'));
+  const withEmptyFiles = createFolderWith({ 'ada.ts': '', 'exercise.ts': '' });
+
+  t.deepEqual(await findStudents(onTime, late), ['ada', 'exercise']);
+  t.deepEqual(await findStudents(withEmptyFiles), ['ada', 'exercise']);
 });
 
-test('a download named capstone is graded, or the teacher is told how to name it', (t) => {
-  const home = process.cwd();
-  process.chdir(createFolderWith(nodes('capstone/ada.ts', 'late/cy.ts')));
-  t.teardown(() => process.chdir(home));
-  const chosen = (words, ...chapter) => parseGradeChoice(words.split(' '), { all: true, chapter });
-  t.equal(chosen('capstone late', 'capstone').path, 'capstone');
-  const advice = chosen('capstone late').warning?.match(/replace that argument with `(.*)`/)?.[1];
-  const { path, laterPaths, asked, warning } = chosen(`${advice} late`);
+longTest(
+  'a folder src next to ada.ts gets a warning that it may be part of a project',
+  async (t) => {
+    const download = createFolderWith(nodeFiles('ada.ts', 'src/exercise.ts'));
+
+    const output = await gradeClass([download]);
+
+    t.match(output, /it is only part of a project/);
+  },
+);
+
+test("a class in a language that we can't read still has a row for each student", async (t) => {
+  const oneFileEach = createFolderWith({ 'ada.rb': '', 'bob.rb': '', 'node.py': '' });
+  const inSharedFolder = await zipOfNodes('hw/capstone/ada.rb', 'hw/capstone/bob.rb');
+  const onlyBob = await zipOfNodes('bob/src/log.rb', 'bob/src/vote.rb');
+
+  t.equal((await findStudents(oneFileEach)).length, 3, 'each of three files is a student');
+  t.equal((await findStudents(inSharedFolder)).length, 2, 'ada and bob are students');
+  t.equal((await findStudents(onlyBob)).length, 1, "both files are bob's");
+});
+
+test("a folder with only node.py and run.sh is refused as one student's project", async (t) => {
+  const project = createFolderWith({ 'node.py': '', 'run.sh': '' });
+
+  const refusal = await gradeClass([project]);
+
+  t.match(refusal, /a single student's project/);
+});
+
+/** Works in a folder with the downloads `capstone` and `late` until the test ends. */
+function enterFolderWithCapstone(t) {
+  const previous = process.cwd();
+  process.chdir(createFolderWith(nodeFiles('capstone/ada.ts', 'late/cy.ts')));
+  t.teardown(() => process.chdir(previous));
+}
+
+test('with --chapter capstone, the argument capstone means the folder of that name', (t) => {
+  enterFolderWithCapstone(t);
+
+  const choice = parseGradeChoice(['capstone', 'late'], { all: true, chapter: ['capstone'] });
+
+  t.equal(choice.path, 'capstone');
+  t.end();
+});
+
+test('without --chapter, a warning tells how to name a folder capstone, and its advice works', (t) => {
+  enterFolderWithCapstone(t);
+  const flags = { all: true, chapter: [] };
+
+  // The warning says: "… replace that argument with `capstone ./capstone`"
+  const firstTry = parseGradeChoice(['capstone', 'late'], flags);
+  const [, advice] = firstTry.warning.match(/replace that argument with `(.*)`/);
+  const { path, laterPaths, asked, warning } = parseGradeChoice(
+    [...advice.split(' '), 'late'],
+    flags,
+  );
+
   t.deepEqual(
     [path, laterPaths, asked.isCapstone, warning],
     ['./capstone', ['late'], true, undefined],
+    'both folders are graded as capstones, without a warning',
   );
   t.end();
 });
 
-longTest('rows that share a student or a group are flagged', async (t) => {
-  const exported = (folder, ...ids) =>
-    createFolderWith({
-      [`${folder}/exercise.ts`]: node,
-      'submission_metadata.yml': `${folder}:\n  :submitters:\n${ids.map((id) => `  - :sid: ${id}\n`).join('')}`,
-    });
-  const alone = exported('submission_1', 11);
-  t.match(
-    await grade([alone, exported('submission_2', 11, 12)]),
-    /is also an author of submission_2/,
-  );
-  t.doesNotMatch(await grade([alone, exported('submission_2', 111, 12)]), /is also an author/);
-  const groups = [
-    nodes('red_4007_90001_exercise.ts', 'blue_4003_90002_exercise.ts'),
-    nodes('red_4002_90011_exercise.ts'),
-  ];
-  const text = await grade(groups.map(createFolderWith));
-  t.deepEqual(text.match(/(?<=same name in Canvas as )[a-z]+_\d+/g), ['red_4007', 'red_4002']);
+/** A download from Gradescope with one submission, which these students handed in together. */
+function gradescopeExport(submission, studentIds) {
+  const submitters = studentIds.map((id) => `  - :sid: ${id}\n`).join('');
+  return createFolderWith({
+    [`${submission}/exercise.ts`]: nodeSource,
+    'submission_metadata.yml': `${submission}:\n  :submitters:\n${submitters}`,
+  });
+}
+
+longTest('two Gradescope submissions get a warning if they share a student', async (t) => {
+  const alone = gradescopeExport('submission_1', [11]);
+  const withSameStudent = gradescopeExport('submission_2', [11, 12]);
+  const withSimilarId = gradescopeExport('submission_2', [111, 12]);
+
+  const ifShared = await gradeClass([alone, withSameStudent]);
+  const ifSimilar = await gradeClass([alone, withSimilarId]);
+
+  t.match(ifShared, /is also an author of submission_2/);
+  t.doesNotMatch(ifSimilar, /is also an author/);
 });
 
-test('half of a Big5 character separates no folders, but a real backslash does', async (t) => {
-  for (const names of [
-    ['\xb3\\\xa5\xd2/exercise.ts', '\xb3\\\xa4A/exercise.ts', 'cy/exercise.ts'],
-    ['\xb3\\\xa5\xd2.ts', '\xb3\\\xa4A.ts', 'cyril.ts'],
-    ['Jos\x82\\exercise.ts', 'Jos\x82\\\x9abung.ts', 'bo\\exercise.ts', 'cy\\exercise.ts'],
-  ]) {
-    const standIns = names.map((name, index) => `${index}`.padEnd(name.length, '#'));
-    let zip = (await zipFiles(nodes(...standIns))).toString('latin1');
-    for (const [index, name] of names.entries()) zip = zip.replaceAll(standIns[index], name);
-    const { handedIn, close } = await openClassDownload(
-      saved(Buffer.from(zip, 'latin1')),
-      'graded',
+longTest(
+  'two Canvas groups get a warning if they have the same name, but different IDs',
+  async (t) => {
+    // Canvas names a file <group>_<ID of one member>_<ID of the file>_<original name>.
+    const onTime = createFolderWith(
+      nodeFiles('red_4007_90001_exercise.ts', 'blue_4003_90002_exercise.ts'),
     );
+    const late = createFolderWith(nodeFiles('red_4002_90011_exercise.ts'));
+
+    const output = await gradeClass([onTime, late]);
+
+    // Each red row names the other: "… same name in Canvas as red_4007 …"
+    const namesakes = output.match(/(?<=same name in Canvas as )[a-z]+_\d+/g);
+    t.deepEqual(namesakes, ['red_4007', 'red_4002']);
+  },
+);
+
+/**
+ * Saves a zip file whose paths are these raw bytes, one for each character. Our zip library writes
+ * UTF-8, so this zips placeholders of the same length, and then replaces them in the archive.
+ */
+async function zipWithRawPaths(paths) {
+  const placeholders = paths.map((path, index) => `${index}`.padEnd(path.length, '#'));
+  let archive = (await zipFiles(nodeFiles(...placeholders))).toString('latin1');
+  for (const [index, path] of paths.entries()) {
+    archive = archive.replaceAll(placeholders[index], path);
+  }
+  return saveZip(Buffer.from(archive, 'latin1'));
+}
+
+test('in a zip file, a backslash separates folders, unless it is half of a Big5 character', async (t) => {
+  // In Big5, these are the names 許甲 and 許乙. The second byte of 許 is a backslash.
+  const [first, second] = ['\xb3\\\xa5\xd2', '\xb3\\\xa4A'];
+  // In code page 437, these are José and Übung.
+  const [jose, ubung] = ['Jos\x82', '\x9abung'];
+  const classesOfThree = {
+    'Big5 folders': [`${first}/exercise.ts`, `${second}/exercise.ts`, 'cy/exercise.ts'],
+    'Big5 files': [`${first}.ts`, `${second}.ts`, 'cyril.ts'],
+    'Windows paths, with two files from José': [
+      `${jose}\\exercise.ts`,
+      `${jose}\\${ubung}.ts`,
+      'bo\\exercise.ts',
+      'cy\\exercise.ts',
+    ],
+  };
+
+  for (const [label, paths] of Object.entries(classesOfThree)) {
+    const { handedIn, close } = await openClassDownload(await zipWithRawPaths(paths), 'graded');
     close();
-    t.equal(handedIn.length, 3);
+
+    t.equal(handedIn.length, 3, label);
   }
 });
 
-test("a teacher's files stay although they look like results, also in a folder without our list", async (t) => {
-  const own = { 'ada.json': '{"score": 8}', 'ada.tap': 'TAP version 13\n' };
-  const [download, out] = [createFolderWith(nodes('ada.ts')), createFolderWith(own)];
-  await grade([download], out);
-  t.deepEqual(
-    readdirSync(out).filter((name) => name in own),
-    Object.keys(own),
-  );
+test("a teacher's files in the results folder survive, although they look like results", async (t) => {
+  const teacherFiles = { 'ada.json': '{"score": 8}', 'ada.tap': 'TAP version 13\n' };
+  const download = createFolderWith(nodeFiles('ada.ts'));
+  const out = createFolderWith(teacherFiles);
+  const readResult = (name) => readFileSync(join(out, name), 'utf8');
+
+  await gradeClass([download], { out });
+
+  const survivors = readdirSync(out).filter((name) => name in teacherFiles);
+  t.deepEqual(survivors, ['ada.json', 'ada.tap']);
+
+  // Now the grader has lost its list of the files that it wrote, and needs the name ada.json.
   rmSync(join(out, '.written'));
-  t.match(await grade([download, '--format', 'gradescope'], out), /ada\.json is now/);
-  const kept = ['ada-previous-1.json', 'ada.tap'].map((name) =>
-    readFileSync(join(out, name), 'utf8'),
+  const output = await gradeClass([download, '--format', 'gradescope'], { out });
+
+  // "…/ada.json is now …/ada-previous-1.json"
+  t.match(output, /ada\.json is now/);
+  t.deepEqual(
+    [readResult('ada-previous-1.json'), readResult('ada.tap')],
+    [teacherFiles['ada.json'], teacherFiles['ada.tap']],
   );
-  t.deepEqual(kept, Object.values(own));
 });
 
-longTest('what a build writes does not make old work look new, but an edit does', async (t) => {
-  const [old, late] = ['old', 'late'].map((text) => createFolderWith({ 'ada/node.c': text }));
-  const [out, judge] = [createFolderWith({}), new Workers(0)];
-  t.teardown(() => judge.stop());
-  const again = (download) =>
-    grade(
-      [download, '--continue', '--exec', './a.out', '--build', 'echo x >> log && exit 1'],
-      out,
-      judge,
-    );
-  await again(old);
-  t.deepEqual(readdirSync(join(old, 'ada')), ['log', 'node.c']);
-  t.match(await again(old), /1 kept, 0 graded/);
-  t.match(await again(late), /0 kept, 1 graded/);
-  t.match(await again(old), /this work was graded earlier/);
-  writeFileSync(join(old, 'ada/node.c'), 'repaired');
-  t.match(await again(old), /0 kept, 1 graded/);
+longTest('--continue grades a submission again after an edit, but not after a build', async (t) => {
+  const original = createFolderWith({ 'ada/node.c': 'old' });
+  const resubmission = createFolderWith({ 'ada/node.c': 'late' });
+  const out = createFolderWith({});
+  const workers = new Workers(0);
+  t.teardown(() => workers.stop());
+  // The build changes the file `log` in the submission. Then it fails, so no program has to run.
+  const flags = ['--continue', '--exec', './a.out', '--build', 'echo x >> log && exit 1'];
+  const gradeAgain = (download) => gradeClass([download, ...flags], { out, workers });
+
+  await gradeAgain(original);
+  t.deepEqual(readdirSync(join(original, 'ada')), ['log', 'node.c'], 'the build adds a file');
+
+  const afterBuild = await gradeAgain(original);
+  t.match(afterBuild, /1 kept, 0 graded/, 'the added file is not new work');
+
+  const afterResubmission = await gradeAgain(resubmission);
+  t.match(afterResubmission, /0 kept, 1 graded/, 'a resubmission is new work');
+
+  const afterGoingBack = await gradeAgain(original);
+  t.match(afterGoingBack, /this work was graded earlier/, 'the original is still recognized');
+
+  writeFileSync(join(original, 'ada/node.c'), 'repaired');
+  const afterEdit = await gradeAgain(original);
+  t.match(afterEdit, /0 kept, 1 graded/, 'an edit is new work');
 });
