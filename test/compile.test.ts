@@ -1,4 +1,5 @@
-// Compiled files export plain values, which mean the same as the bindings of their sources.
+// Our compiler (tools/compile.js) turns each source file into CommonJS that exports plain values
+// instead of live bindings. These tests check that importers can't tell the difference.
 
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
@@ -6,29 +7,31 @@ import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { longTest } from './tiers.ts';
 
-test('no file exports a variable, because its importers would keep its first value', (t) => {
-  const folders = ['apps', 'chapters', 'compat', 'lib', 'myths'];
-  const files = folders
+test('no file exports a `let` or `var`, because its importers would keep the first value', (t) => {
+  const compiledFolders = ['apps', 'chapters', 'compat', 'lib', 'myths'];
+  const sources = compiledFolders
     .flatMap((folder) => listProjectFilesIn(folder))
     .filter((file) => file.endsWith('.ts'));
-  t.deepEqual(
-    files.filter((file) => /^export (let|var) /m.test(readPackageFile(file))),
-    [],
-  );
+
+  const offenders = sources.filter((file) => /^export (let|var) /m.test(readPackageFile(file)));
+
+  t.deepEqual(offenders, []);
   t.end();
 });
 
 longTest(
-  'an ES module imports by name what the package passes on, and gets the same class by both paths',
+  "an ES module gets the same class from the package's index as from the class's file",
   (t) => {
     const script = `import { Log } from 'raft-notebook';
 import { Log as Same } from 'raft-notebook/lib/node/log.ts';
 console.log(Log === Same, Log.empty.lastIndex);`;
-    const args = ['--input-type=module', '--eval', script];
-    t.equal(
-      execFileSync(process.execPath, args, { cwd: packageRoot, encoding: 'utf8' }),
-      'true 0\n',
-    );
+
+    const output = execFileSync(process.execPath, ['--input-type=module', '--eval', script], {
+      cwd: packageRoot,
+      encoding: 'utf8',
+    });
+
+    t.equal(output, 'true 0\n');
     t.end();
   },
 );

@@ -1,4 +1,6 @@
-// What a student's editor must show, both in a clone and in a project from `init`.
+// Assertions about what a student's editor shows, both in a clone and in a project from `init`.
+// A student edits two files in a chapter: exercise.ts, with a `todo(…)` for each gap, and bug.ts.
+// The command `watch` checks their types too, and the editor must agree with it.
 
 import type { Test } from 'tape';
 import {
@@ -13,7 +15,7 @@ import { findTypeMistakes } from '../lib/grader/sandbox/type-mistakes.ts';
 import { chapterNamed } from './support.ts';
 import type { Editor } from './tsserver.ts';
 
-/** Our own stricter options would refuse the first three. */
+/** Lines that a student may write. Our own stricter options would refuse the first three. */
 const allowed = [
   'export const first: number = [1].map(Number)[0];',
   'export const optional: { term?: number } = { term: undefined };',
@@ -22,7 +24,7 @@ const allowed = [
   "import assert from 'node:assert'; assert.equal(first, 1);",
 ];
 
-/** A browser's or Node's types would accept the first three. */
+/** Lines that are type errors. A browser's or Node's types would accept the first three. */
 const refused = [
   'console.log(event);',
   'setTimeout(() => {}, 1);',
@@ -30,46 +32,78 @@ const refused = [
   "export const term: number = 'one';",
 ];
 
+/** Fills the file with the lines above. The editor and `watch` must flag just the refused ones. */
 export async function checkSameErrorsAsWatch(t: Test, editor: Editor, file: string) {
   const { text, errorLines } = await editor.open(file, () => [...allowed, ...refused].join('\n'));
   const linesAt = (numbers: number[]) =>
     [...new Set(numbers)].sort((a, b) => a - b).map((line) => text.split('\n')[line - 1]);
-  const inWatch = findTypeMistakes(buildSubmittedFromText(chapterNamed('04-replication'), text));
+
+  const submission = buildSubmittedFromText(chapterNamed('04-replication'), text);
+  const errorLinesInWatch = findTypeMistakes(submission).map(({ line }) => line);
+
   t.deepEqual(linesAt(await errorLines()), refused, `the editor, in ${file}`);
-  t.deepEqual(linesAt(inWatch.map(({ line }) => line)), refused, `watch, in ${file}`);
+  t.deepEqual(linesAt(errorLinesInWatch), refused, `watch, in ${file}`);
 }
 
+type OpenFile = Awaited<ReturnType<Editor['open']>>;
+
+/** Tries "go to definition" on every word of an exercise. It must never reveal a solution. */
+async function checkDefinitions(t: Test, chapter, { text, definitionFiles }: OpenFile) {
+  const reached = new Set<string>();
+  for (const node of flattenTree(parseSyntaxTree(text))) {
+    const isWord = node.children.length === 0 && /^\w+$/.test(node.text);
+    if (!isWord) continue;
+    for (const file of await definitionFiles(node.start)) reached.add(file);
+  }
+
+  // In a project, a name leads to the declarations in the package.
+  const isReached = (file: string) =>
+    [...reached].some((each) => each.replace(/\.d\.ts$/, '.ts').endsWith(file));
+  const solutionFiles = readChapterRuleFiles(chapter).map(({ file }) => file);
+
+  t.ok(isReached('lib/exercise/todo.ts'), 'go to definition works');
+  t.deepEqual(solutionFiles.filter(isReached), [], 'and leads to none of the answers');
+}
+
+/** Hovering must explain the rules that an exercise is given, a todo, and a rule's action. */
+async function checkHoverTexts(t: Test, chapter, { text, hoverText }: OpenFile) {
+  // An exercise lists each rule that it is given as `finished.someRule,`.
+  for (const match of text.matchAll(/(?<=\bfinished\.)\w+(?=,)/g)) {
+    const [name] = match;
+    const description = classifySolutionExports(chapter).rules.get(name).says;
+    const hover = await hoverText(match.index);
+    t.ok(hover.startsWith(description), `${name} says what it does`);
+  }
+
+  t.match(await hoverText(text.indexOf("todo('")), /Replace the whole call with your code/);
+
+  // A rule's action is a method `then(…)` or `also(…)`.
+  for (const { index } of text.matchAll(/(?<=^ {2})(then|also)\(/gm)) {
+    // "… `me` is the node's state, and `act` sends messages and restarts timers."
+    t.match(await hoverText(index), /`me` is the node's state.*`act` /);
+  }
+}
+
+/** Checks errors, definitions, hover texts, and completions in the files that students edit. */
 export async function checkExercises(t: Test, editor: Editor) {
   for (const chapter of gradedChapters) {
-    t.deepEqual(await (await editor.open(bugFile(chapter))).errorLines(), [], bugFile(chapter));
-    const { text, errorLines, definitionFiles, hoverText } = await editor.open(
-      exerciseFile(chapter),
-    );
-    t.deepEqual(await errorLines(), [], exerciseFile(chapter));
+    const bug = await editor.open(bugFile(chapter));
+    t.deepEqual(await bug.errorLines(), [], `${bugFile(chapter)} has no errors`);
 
-    const reached = new Set<string>();
-    for (const { start, children, text: word } of flattenTree(parseSyntaxTree(text)))
-      if (children.length === 0 && /^\w+$/.test(word))
-        for (const file of await definitionFiles(start)) reached.add(file);
-    // In a project, a name leads to the declarations in the package.
-    const leadsTo = (file: string) =>
-      [...reached].some((each) => each.replace(/\.d\.ts$/, '.ts').endsWith(file));
-    t.ok(leadsTo('lib/exercise/todo.ts'), 'go to definition works');
-    const answers = readChapterRuleFiles(chapter).map(({ file }) => file);
-    t.deepEqual(answers.filter(leadsTo), [], 'and leads to none of the answers');
+    const exercise = await editor.open(exerciseFile(chapter));
+    t.deepEqual(await exercise.errorLines(), [], `${exerciseFile(chapter)} has no errors`);
 
-    for (const { 1: name, index } of text.matchAll(/(?<=\bfinished\.)(\w+)(?=,)/g)) {
-      const { says } = classifySolutionExports(chapter).rules.get(name);
-      t.ok((await hoverText(index)).startsWith(says), `${name} says what it does`);
-    }
-    t.match(await hoverText(text.indexOf("todo('")), /Replace the whole call/);
-    for (const { index } of text.matchAll(/(?<=^ {2})(then|also)\(/gm))
-      t.match(await hoverText(index), /`me` is the node's state.*`act` /);
+    await checkDefinitions(t, chapter, exercise);
+    await checkHoverTexts(t, chapter, exercise);
   }
+
+  // After `me.`, the editor offers only the fields that a node has in chapter 1.
   const roles = await editor.open('chapters/01-roles/exercise.ts');
   const afterMe = roles.text.indexOf('me.role') + 'me.'.length;
   t.deepEqual(await roles.completions(afterMe), ['id', 'peers', 'role']);
+
   await checkSameErrorsAsWatch(t, editor, 'chapters/04-replication/exercise.ts');
   await checkSameErrorsAsWatch(t, editor, 'chapters/04-replication/bug.ts');
-  t.deepEqual(editor.configErrors, []);
+
+  t.deepEqual(editor.configErrors, [], 'the editor finds no error in a tsconfig');
 }

@@ -1,4 +1,6 @@
-// etcd's Raft gets full credit through the adapter in starters/etcd, and the recorded run of its deliberate bug is true.
+// Grades etcd's real Raft library through the adapter in starters/etcd. etcd caps the commit index
+// in a heartbeat at what the follower is known to store. The adapter's flag -uncapped-heartbeats
+// plants a bug by removing that cap, and the website shows a recorded run of that bug.
 
 import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -12,27 +14,28 @@ import { recordHeartbeat } from '../tools/record-etcd.ts';
 import { graded } from '../tools/zoo.ts';
 import { builtOnce } from './tiers.ts';
 
-const textOf = (file: string) => readFileSync(join(packageRoot, file), 'utf8');
-const readme = textOf('starters/etcd/README.md');
-const cwd = join(packageRoot, 'starters/etcd');
+const readText = (file: string) => readFileSync(join(packageRoot, file), 'utf8');
+const readme = readText('starters/etcd/README.md');
+const starterFolder = join(packageRoot, 'starters/etcd');
 const skip =
   !process.env.NO_SKIPS &&
   !existsSync('/usr/share/gocode/src/go.etcd.io/etcd/raft') &&
   'install golang-etcd-server-dev to run this';
 
-/** Built with the command in the README, but outside of the checkout. */
-async function adapter(): Promise<string> {
+/** Builds the adapter with the README's command, but outside of the checkout. Returns its path. */
+async function buildAdapter(): Promise<string> {
+  // The README has: --build 'GO111MODULE=off GOPATH=/usr/share/gocode go build -o node'
   const [, build] = /--build '(.*) -o node'/.exec(readme) ?? [];
   const folder = await builtOnce('etcd-adapter', async (into) => {
-    execSync(`${build} -o ${into}/node`, { cwd });
+    execSync(`${build} -o ${into}/node`, { cwd: starterFolder });
   });
   return join(folder, 'node');
 }
 
-/** Without the usual limits on time, so that a busy machine gives the same result. */
+/** Grades a program by Figure 2, with time limits so generous that a busy machine can't matter. */
 function grade(command: string) {
   const node = new ProcessNode(
-    { command, folder: cwd },
+    { command, folder: starterFolder },
     { secondsPerAnswer: 600, secondsInAll: 3600 },
   );
   try {
@@ -43,26 +46,47 @@ function grade(command: string) {
 }
 
 test('etcd gets the full credit that the README promises', { skip }, async (t) => {
-  const { points, maxPoints, failed } = grade(await adapter());
+  const adapter = await buildAdapter();
+
+  const { points, maxPoints, failed } = grade(adapter);
+
   t.deepEqual(failed, []);
-  t.ok(readme.includes(`${points} of ${maxPoints} points`));
+  t.ok(readme.includes(`${points} of ${maxPoints} points`), 'the README has these points');
 });
 
 test('the grader finds that uncapped heartbeats are unsafe', { skip }, async (t) => {
-  const { verdict } = grade(`${await adapter()} -uncapped-heartbeats`);
+  const adapter = await buildAdapter();
+
+  const { verdict } = grade(`${adapter} -uncapped-heartbeats`);
+
   t.equal(verdict.unsafe?.violation?.property, 'State Machine Safety');
 });
 
 test('the recorded run is what etcd does with uncapped heartbeats', { skip }, async (t) => {
-  const trace = recordHeartbeat(`${await adapter()} -uncapped-heartbeats`);
+  const adapter = await buildAdapter();
+
+  const trace = recordHeartbeat(`${adapter} -uncapped-heartbeats`);
+
   t.equal(trace.header.violation?.property, 'State Machine Safety');
-  t.equal(formatTraceUnchecked(trace), textOf(etcdTraceFile), 'or else run tools/record-etcd.ts');
+  t.equal(formatTraceUnchecked(trace), readText(etcdTraceFile), 'or else run tools/record-etcd.ts');
 });
 
-test('with its cap, etcd commits nothing on A in the same steps', { skip }, async (t) => {
-  const { header, steps } = recordHeartbeat(await adapter());
-  const { event, changed } = steps.at(-1);
-  t.equal(header.violation, undefined);
-  t.equal(event.leaderCommit, 0);
-  t.deepEqual([changed.role, changed.leaderId, changed.commitIndex], ['follower', 'B', undefined]);
-});
+test(
+  'with its cap, etcd commits nothing wrong in the steps of the recorded run',
+  { skip },
+  async (t) => {
+    const adapter = await buildAdapter();
+
+    const { header, steps } = recordHeartbeat(adapter);
+
+    // In the last step, the old leader A, which has a stale entry, gets a heartbeat from B.
+    const { event, changed } = steps.at(-1);
+    t.equal(header.violation, undefined);
+    t.equal(event.leaderCommit, 0, "A has acknowledged none of B's entries");
+    t.deepEqual(
+      [changed.role, changed.leaderId, changed.commitIndex],
+      ['follower', 'B', undefined],
+      'A follows B, and leaves its commitIndex unchanged',
+    );
+  },
+);

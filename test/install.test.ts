@@ -1,4 +1,5 @@
-// An install that cannot work says why, and the website waits for the tests.
+// Tests what surrounds the code: the message of an install that was not built, how the script
+// .ci/run installs the tools that the tests need, and the GitHub workflows that call it.
 
 import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync } from 'node:fs';
@@ -9,15 +10,19 @@ import { parse } from 'yaml';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';
 
-test('a package that was not built gives the commands of the manual', (t) => {
+test('an install without dist/ says why, and gives the same commands as docs/install.md', (t) => {
   const bin = join(createFolderWith({}), 'bin');
   cpSync(join(packageRoot, 'bin'), bin, { recursive: true });
+
   const { status, stderr } = spawnSync(process.execPath, [join(bin, 'raft-notebook.js')]);
+
+  const message = String(stderr);
   t.equal(status, 3);
-  t.match(String(stderr), /without being built.* blocked or ignored/);
-  const commands = String(stderr)
-    .match(/(?<=^ {5})npm .*/gm)
-    ?.join('\n');
+  // "… installed without being built, because npm blocked or ignored its prepare script."
+  t.match(message, /without being built.* blocked or ignored/);
+
+  // The message indents its commands, such as `npm ci`, by five spaces.
+  const commands = message.match(/(?<=^ {5})npm .*/gm)?.join('\n');
   t.ok(
     readPackageFile('docs/install.md').includes(`\n${commands}\n`),
     'docs/install.md has the same commands',
@@ -25,108 +30,153 @@ test('a package that was not built gives the commands of the manual', (t) => {
   t.end();
 });
 
-/** What `.ci/run` prints where a font is missing. Every tool that it calls is a stand-in. */
-function ciAs(userId: number, sudo: string, others = {}): string {
+const root = 0;
+const ordinaryUser = 1000;
+
+/**
+ * Runs .ci/run as this user, and returns what it prints. Its PATH has only fake tools, each of
+ * which is one line of shell. `toolOverrides` adds or replaces some.
+ */
+function runCiAs(userId: number, toolOverrides = {}): string {
   const tools = {
     id: `echo ${userId}`,
-    sudo,
+    sudo: '',
     uname: 'echo Linux',
     dirname: 'echo .',
     go: 'echo go1.22',
     dlv: 'echo Version: 1.22.1',
+    // `npm ci` is silent, and `npm test` passes.
     npm: '[ "$1" = ci ] || echo "1 passed, 0 failed"',
     'apt-get': 'echo apt-get "$1"',
-    ...Object.fromEntries(['fc-match', 'chromium', 'python3', 'ps'].map((name) => [name, ''])),
-    ...others,
+    // No font is found, so the script always has a package to install: fonts-liberation.
+    'fc-match': '',
+    // These only have to exist.
+    chromium: '',
+    python3: '',
+    ps: '',
+    ...toolOverrides,
   };
-  const PATH = createFolderWith(
-    Object.fromEntries(Object.entries(tools).map(([name, does]) => [name, `#!/bin/sh\n${does}\n`])),
-  );
+  const scripts = Object.entries(tools).map(([name, line]) => [name, `#!/bin/sh\n${line}\n`]);
+  const PATH = createFolderWith(Object.fromEntries(scripts));
   for (const name of readdirSync(PATH)) chmodSync(join(PATH, name), 0o755);
-  return String(spawnSync('/bin/bash', [join(packageRoot, '.ci/run')], { env: { PATH } }).stdout);
+
+  const { stdout } = spawnSync('/bin/bash', [join(packageRoot, '.ci/run')], { env: { PATH } });
+  return String(stdout);
 }
 
-test('.ci/run uses sudo only without root, and otherwise says what to install', (t) => {
-  t.equal(ciAs(0, 'exit 1'), 'apt-get update\napt-get install\n1 passed, 0 failed\n');
-  t.match(ciAs(1000, 'echo sudo "$@"'), /^sudo apt-get install .*\n1 passed, 0 failed\n$/m);
-  t.match(
-    ciAs(1000, 'exit 1'),
-    /to run: apt-get install .* fonts-liberation.*\n0 passed, 1 failed\n$/,
-  );
+test('as root, .ci/run installs a missing package without sudo', (t) => {
+  const output = runCiAs(root, { sudo: 'exit 1' });
+
+  t.equal(output, 'apt-get update\napt-get install\n1 passed, 0 failed\n');
+  t.end();
+});
+
+test('as an ordinary user, .ci/run installs a missing package with sudo', (t) => {
+  const output = runCiAs(ordinaryUser, { sudo: 'echo sudo "$@"' });
+
+  // "sudo apt-get install --yes --no-install-recommends fonts-liberation"
+  t.match(output, /^sudo apt-get install .*\n1 passed, 0 failed\n$/m);
+  t.end();
+});
+
+test('if sudo fails, .ci/run says what to install, and counts a failure', (t) => {
+  const output = runCiAs(ordinaryUser, { sudo: 'exit 1' });
+
+  // "… to run: apt-get install --yes --no-install-recommends fonts-liberation."
+  t.match(output, /to run: apt-get install .* fonts-liberation.*\n0 passed, 1 failed\n$/);
   t.end();
 });
 
 test('.ci/run ends with a total if an install runs out of time', (t) => {
-  t.equal(
-    ciAs(0, '', { timeout: 'exit 124' }),
-    'Could not install the packages.\n0 passed, 1 failed\n',
-  );
+  // `timeout` exits with 124 if its command took too long. The first such command is `npm ci`.
+  const output = runCiAs(root, { timeout: 'exit 124' });
+
+  t.equal(output, 'Could not install the packages.\n0 passed, 1 failed\n');
   t.end();
 });
 
 test('.ci/run installs the Delve that fits its Go, from conda-forge or else from source', (t) => {
+  // This Go is newer than the fake Delve (Go's debugger), which has version 1.22.
   const go = '[ "$1" = version ] && echo go1.24.3 || echo go "$@"';
-  t.match(ciAs(0, '', { go, micromamba: 'echo "$@"' }), /conda-forge delve=1\.24\n1 passed/);
-  t.match(ciAs(0, '', { go }), /go install .*dlv@v1\.24\n1 passed/);
+
+  const withMicromamba = runCiAs(root, { go, micromamba: 'echo "$@"' });
+  const withoutMicromamba = runCiAs(root, { go });
+
+  t.match(withMicromamba, /conda-forge delve=1\.24\n1 passed/);
+  // "go install github.com/go-delve/delve/cmd/dlv@v1.24"
+  t.match(withoutMicromamba, /go install .*dlv@v1\.24\n1 passed/);
   t.end();
 });
 
+const readWorkflow = (name) => parse(readPackageFile(`.github/workflows/${name}.yml`));
+
 test('the website is published only after the tests of that commit have passed', (t) => {
-  const [pages, tests] = ['pages', 'test'].map((name) =>
-    parse(readPackageFile(`.github/workflows/${name}.yml`)),
-  );
+  const pages = readWorkflow('pages');
+  const tests = readWorkflow('test');
+
   t.deepEqual(Object.keys(pages.on), ['workflow_run']);
   t.deepEqual(pages.on.workflow_run.workflows, [tests.name]);
+  // "….conclusion == 'success' && … && github.event.workflow_run.head_sha == github.sha"
   t.match(pages.jobs.publish.if, /conclusion == 'success' &&.*head_sha == github\.sha$/);
   t.end();
 });
 
 test('the website waits only for one job on Linux, whose versions are pinned', (t) => {
-  const { jobs } = parse(readPackageFile('.github/workflows/test.yml'));
+  const { jobs } = readWorkflow('test');
+
   t.deepEqual(Object.keys(jobs), ['test']);
-  t.match(jobs.test['runs-on'], /^ubuntu-\d/);
+  t.match(jobs.test['runs-on'], /^ubuntu-\d/); // "ubuntu-24.04"
   t.doesNotMatch(JSON.stringify(jobs), /latest|stable/);
   t.equal(jobs.test.steps.at(-1).run, '.ci/run --shard ${{ matrix.shard }}');
   t.end();
 });
 
-const jobsOf = (name) => parse(readPackageFile(`.github/workflows/${name}.yml`)).jobs;
-
-test('each workflow that runs CI runs all of its shards', (t) => {
+test('each workflow that calls .ci/run covers all shards, from 1/n to n/n', (t) => {
   const jobs = [
-    jobsOf('test').test,
-    jobsOf('nightly').test,
-    jobsOf('compatibility')['other-versions'],
+    readWorkflow('test').jobs.test,
+    readWorkflow('nightly').jobs.test,
+    readWorkflow('compatibility').jobs['other-versions'],
   ];
+
   for (const { strategy, steps } of jobs) {
-    const { shard } = strategy.matrix;
-    t.deepEqual(
-      shard,
-      shard.map((_, place) => `${place + 1}/${shard.length}`),
-    );
+    const shards = strategy.matrix.shard;
+    const allShards = shards.map((_, index) => `${index + 1}/${shards.length}`);
+
+    t.deepEqual(shards, allShards);
+    // ".ci/run --nightly --shard ${{ matrix.shard }}"
     t.match(steps.at(-1).run, /^\.ci\/run .*--shard \$\{\{ matrix.shard \}\}$/);
   }
   t.end();
 });
 
-test("macOS gets Delve before its tests, and the nightly tests get Debian 12's etcd", (t) => {
-  const commands = jobsOf('compatibility')['other-systems'].steps.map(({ run }) => run);
-  t.match(commands.join('\n'), /go install \S+dlv@[^]*npm test &&/);
-  t.match(jobsOf('nightly').test.container.image, /-bookworm$/);
+test('the job for other systems installs Delve before it runs the tests', (t) => {
+  const { steps } = readWorkflow('compatibility').jobs['other-systems'];
+  const commands = steps.map(({ run }) => run).join('\n');
+
+  // "go install github.com/go-delve/delve/cmd/dlv@latest …", and later "npm test && …"
+  t.match(commands, /go install \S+dlv@[^]*npm test &&/);
+  t.end();
+});
+
+test('the nightly tests run on Debian 12 (bookworm), to get its version of etcd', (t) => {
+  const { image } = readWorkflow('nightly').jobs.test.container;
+
+  t.match(image, /-bookworm$/);
   t.end();
 });
 
 test('each path that a workflow gives to npm test matches a test file', (t) => {
-  const files = listProjectFilesIn('test').filter((file) =>
+  const testFiles = listProjectFilesIn('test').filter((file) =>
     /\.(test|long|nightly)\.ts$/.test(file),
   );
+  // For example, "npm test -- --long no-skips.test package.long" has two paths.
   const paths = listProjectFilesIn('.github/workflows')
     .flatMap((file) => readPackageFile(file).match(/(?<=npm test -- )[^&\n]*/g) ?? [])
-    .flatMap((line) => line.split(' ').filter((word) => !word.startsWith('--')));
-  t.ok(paths.length > 0);
-  t.deepEqual(
-    paths.filter((path) => !files.some((file) => file.includes(path))),
-    [],
-  );
+    .flatMap((args) => args.split(' ').filter((word) => !word.startsWith('--')));
+
+  const unmatched = paths.filter((path) => !testFiles.some((file) => file.includes(path)));
+
+  t.ok(paths.length > 0, 'some workflow names paths');
+  t.deepEqual(unmatched, []);
   t.end();
 });

@@ -1,4 +1,6 @@
-// An old link to a run that has been revised leads to that run as it was, and a new link to today's.
+// A share link replays a scripted run on the website, and its `rules=` names the revision of our
+// rules and scripts that it was made with. If a run has been revised since, an old link must still
+// play it as it was (a "former run"), with a notice. A new link plays today's run.
 
 import {
   formatRunAddress,
@@ -16,42 +18,55 @@ import { variantMyths } from '../../myths/myths.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
 
-longTest('an old link to a repair of chapter 5 keeps its commits and its captions', (t) => {
+/** Plays the run that the link names. Returns its trace, and the notice about changes, if any. */
+function openLink(link: string, chapter) {
+  const address = parseRunAddress(link, chapter);
+  const { header, steps } = playLiveRun(address.live).trace;
+  return { header, steps, notice: describeChangesSinceLink(address) };
+}
+
+longTest("an old link to conflict-repaired keeps its commit, and gets today's captions", (t) => {
   const chapter = chapterNamed('05-conflict-backoff');
-  const [old, today] = [6, 7].map((rules) => {
-    const place = parseRunAddress(`run=conflict-repaired&step=5&rules=${rules}`, chapter);
-    const { header, steps } = playLiveRun(place.live).trace;
-    return {
-      ...header,
-      commitIndex: steps[4].changed.commitIndex,
-      says: describeChangesSinceLink(place),
-    };
-  });
-  t.deepEqual([old.commitIndex, today.commitIndex], [3, undefined]);
-  t.deepEqual([old.says, today.says], [revisedRunNotice, undefined]);
-  t.deepEqual(old.turningPoints, today.turningPoints);
+
+  const old = openLink('run=conflict-repaired&step=5&rules=6', chapter);
+  const today = openLink('run=conflict-repaired&step=5&rules=7', chapter);
+
+  // Up to revision 6, step 5 raised a commitIndex to 3. Now it commits nothing.
+  const commitInStep5 = ({ steps }) => steps[4].changed.commitIndex;
+  t.deepEqual([commitInStep5(old), commitInStep5(today)], [3, undefined]);
+  t.deepEqual([old.notice, today.notice], [revisedRunNotice, undefined]);
+  // Turning points are the captions of a run's important steps.
+  t.deepEqual(old.header.turningPoints, today.header.turningPoints);
   t.end();
 });
 
-for (const { chapters, name, until, acts } of formerRuns) {
-  longTest(`only an old link to ${name} leads to its former acts, and says so`, (t) => {
-    const myth = variantMyths.find((each) => each.name === name);
-    const havingIt = myth
-      ? [parseMythRun(readPackageFile(mythTraceFile(myth)), myth).chapter]
-      : chapters.map(chapterNamed);
-    for (const chapter of havingIt) {
-      const old = parseRunAddress(`run=${name}&step=1&rules=${until}`, chapter);
-      const played = playLiveRun(old.live).trace.steps.map(({ act }) => act);
-      t.deepEqual(played, acts, chapter.name);
-      t.match(
-        describeChangesSinceLink(old),
-        /since this link was made|added after this link was made/,
-      );
+/** The chapters that have this run. The run of a myth (a misconception) brings its own chapter. */
+function loadChaptersOf({ name, chapters }) {
+  const myth = variantMyths.find((each) => each.name === name);
+  if (!myth) return chapters.map(chapterNamed);
+  return [parseMythRun(readPackageFile(mythTraceFile(myth)), myth).chapter];
+}
+
+for (const formerRun of formerRuns) {
+  // `until` is the last revision that had this form of the run. `acts` is what its script did.
+  const { name, until, acts } = formerRun;
+
+  longTest(`only an old link to ${name} plays the former run, with a notice`, (t) => {
+    for (const chapter of loadChaptersOf(formerRun)) {
+      const old = openLink(`run=${name}&step=1&rules=${until}`, chapter);
+
+      const playedActs = old.steps.map(({ act }) => act);
+      t.deepEqual(playedActs, acts, chapter.name);
+      // "This run has been revised since this link was made. …", or
+      // "The condition … was added after this link was made, so it is switched off in this run."
+      t.match(old.notice, /since this link was made|added after this link was made/);
 
       const live = createLiveRun(chapter, getScenarioByName(chapter, name));
-      const today = parseRunAddress(formatRunAddress({ live, step: 1 }), chapter);
-      t.equal(today.live.scenario, live.scenario);
-      t.equal(describeChangesSinceLink(today), undefined);
+      const newLink = formatRunAddress({ live, step: 1 });
+      const today = parseRunAddress(newLink, chapter);
+
+      t.equal(today.live.scenario, live.scenario, "a new link leads to today's script");
+      t.equal(describeChangesSinceLink(today), undefined, 'a new link gets no notice');
     }
     t.end();
   });

@@ -1,4 +1,7 @@
-// A check that nothing fails may be checking nothing. Each one has a faulty node: in a run of test/bugs/harm, in the zoo, or here.
+// A check (a property that is graded) that nothing fails may be checking nothing. So each
+// needs a faulty node that fails it, in one of three places: a harm run (a run in test/bugs/harm
+// that shows what a violation leads to), the zoo (the mistakes in test/bugs, with their stored
+// results), or failing-nodes.ts. A rubric is the checks and runs that grade an assignment.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
@@ -12,42 +15,66 @@ import { longTest } from '../../tiers.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
 const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
-const nameOf = ({ script, seed }) => `${script.name} ${seed}`;
+
+/** A plan is the script and the seed of one of the grader's runs, such as "recovery 0". */
+const nameOfPlan = ({ script, seed }) => `${script.name} ${seed}`;
 
 test('every check of every rubric has a node that fails it', (t) => {
-  // harm.test.ts plays the runs, and zoo.long.ts plays the witnesses of each mistake.
-  const inZoo = stored.mistakes.map(({ brokenCheck }) => brokenCheck);
-  const leftOut = checks
-    .map(({ property }) => property.name)
-    .filter((name) => !hasHarmRun(name) && !inZoo.includes(name) && !(name in failingNodes));
-  t.deepEqual([...new Set(leftOut)], []);
+  // This test only compares names. harm.test.ts and zoo.long.ts play the runs.
+  const failedInZoo = stored.mistakes.map(({ brokenCheck }) => brokenCheck);
+  const hasFailingNode = (name) =>
+    hasHarmRun(name) || failedInZoo.includes(name) || name in failingNodes;
+  const checkNames = new Set(checks.map(({ property }) => property.name));
+
+  const neverFailed = [...checkNames].filter((name) => !hasFailingNode(name));
+
+  t.deepEqual(neverFailed, []);
   t.end();
 });
 
-longTest('each listed node fails its check in a run of the grader, and our node does not', (t) => {
-  for (const [name, [run, { chapter, node }]] of Object.entries(failingNodes)) {
-    const assignment = assignmentNamed(chapter)!;
-    const { rubric } = assignment;
-    const plans = planRuns(assignment, 1);
-    const watching = {
-      checks: rubric.checks.filter(({ property }) => property.name === name),
-      maxThrows: 1,
-    };
-    const firstFailing = (each, among) =>
-      among.find((plan) => playPlan(plan, each, rubric, watching).broken.size > 0);
-    const listed = plans.filter((plan) => nameOf(plan) === run);
-    // If the listed run is wrong, the failure names a right one.
-    const failing = firstFailing(node, listed) ?? firstFailing(node, plans);
-    t.equal(failing && nameOf(failing), run, `the run in which a node fails "${name}"`);
-    t.notOk(firstFailing(assignment.node, listed), name);
+/** Plays the plans with this node, and returns the first in which it fails the named check. */
+function findFailingPlan(plans, node, rubric, checkName) {
+  const options = {
+    checks: rubric.checks.filter(({ property }) => property.name === checkName),
+    maxThrows: 1,
+  };
+  return plans.find((plan) => playPlan(plan, node, rubric, options).broken.size > 0);
+}
+
+longTest(
+  'each node in failing-nodes.ts fails its check in the listed run, and our node does not',
+  (t) => {
+    for (const [checkName, [listedRun, { chapter, node }]] of Object.entries(failingNodes)) {
+      const assignment = assignmentNamed(chapter)!;
+      const { rubric } = assignment;
+      const allPlans = planRuns(assignment, 1);
+      const listedPlans = allPlans.filter((plan) => nameOfPlan(plan) === listedRun);
+
+      // If the listed run is wrong, search all runs, so that the failure names a right one.
+      const failingPlan =
+        findFailingPlan(listedPlans, node, rubric, checkName) ??
+        findFailingPlan(allPlans, node, rubric, checkName);
+      const failingForOurNode = findFailingPlan(listedPlans, assignment.node, rubric, checkName);
+
+      t.equal(
+        failingPlan && nameOfPlan(failingPlan),
+        listedRun,
+        `the run in which a node fails "${checkName}"`,
+      );
+      t.notOk(failingForOurNode, `our node passes "${checkName}"`);
+    }
+    t.end();
+  },
+);
+
+test('a check that goes beyond the paper costs points only if a harm run justifies it', (t) => {
+  const ownAdditions = checks.filter(({ property }) => property.paper.includes('our own addition'));
+
+  t.ok(ownAdditions.length > 0, 'there are such checks');
+  for (const { stake, property } of new Set(ownAdditions)) {
+    // With the stake `difference`, a violation only gets the student a note.
+    const costsNothing = stake === 'difference';
+    t.ok(costsNothing || hasHarmRun(property.name), property.name);
   }
-  t.end();
-});
-
-test('a check that is our own addition costs points only if a stored run shows its harm', (t) => {
-  const own = checks.filter(({ property }) => property.paper.includes('our own addition'));
-  t.ok(own.length > 0);
-  for (const { stake, property } of new Set(own))
-    t.ok(stake === 'difference' || hasHarmRun(property.name), property.name);
   t.end();
 });

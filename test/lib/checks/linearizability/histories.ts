@@ -1,4 +1,5 @@
-// Histories written by hand, one line for each operation, and what the watch finds in a history.
+// Helpers to write a history (a list of clients' operations) by hand, and to check whether it is
+// linearizable.
 
 import type { Operation } from '../../../../lib/checks/operation.ts';
 import { historyKeyOf } from '../../../../lib/checks/operation.ts';
@@ -6,8 +7,11 @@ import type { MinimalCounterexample } from '../../../../lib/checks/linearizabili
 import { LinearizabilityMonitor } from '../../../../lib/checks/linearizability/monitor.ts';
 
 /**
- * Reads lines such as `K1 x? from 1 to 4 told 1`; without `to` the outcome is unknown, and `told none` is no value. A
- * client's lines are its operations in order. Throws at any other line.
+ * Reads one operation from each line, and numbers each client's operations in that order.
+ * - `K1 x? from 1 to 4 told 1`: client K1 asks for x at time 1, and is told "1" at time 4.
+ * - `K1 x? from 1 to 4 told none`: it is told that x has no value.
+ * - `K1 x=1 from 1 to 4`: it sets x.
+ * - `K1 x=1 from 1`: it never gets an answer, so the outcome is unknown.
  */
 export function historyOf(...lines: readonly string[]): readonly Operation[] {
   const sequences = new Map<string, number>();
@@ -15,19 +19,21 @@ export function historyOf(...lines: readonly string[]): readonly Operation[] {
     const [, client = '', command = '', from, to, told] =
       /^(\w+) (.+?) from (\d+)(?: to (\d+)(?: told (\S+))?)?$/.exec(line) ?? [];
     if (from === undefined) throw new Error(`expected an operation: ${line}`);
+
     const sequence = (sequences.get(client) ?? 0) + 1;
     sequences.set(client, sequence);
     const asked = { client, sequence, command, invoked: Number(from) };
     if (to === undefined) return asked;
+
     // The result of setting a key is its new value.
     const result = told ?? command.split('=')[1] ?? '';
     return { ...asked, answered: Number(to), result: result === 'none' ? null : result };
   });
 }
 
-/** The first contradiction in a history, as a watch of the run finds it. */
+/** Feeds the history to a monitor as the steps of a run. Returns the first contradiction. */
 export function contradictionIn(history: readonly Operation[]): MinimalCounterexample | undefined {
-  const watch = new LinearizabilityMonitor();
+  const monitor = new LinearizabilityMonitor();
   const steps = history.flatMap((operation) => {
     const { client, sequence, command, invoked, answered, result = null } = operation;
     const asked = { type: 'ClientRequest', client, sequence, command } as const;
@@ -38,16 +44,18 @@ export function contradictionIn(history: readonly Operation[]): MinimalCounterex
       ...(answered === undefined ? [] : [{ step: answered, effects: [answer] }]),
     ];
   });
-  // At one position, a request comes before an answer.
+
+  // At the same time, a request comes before an answer.
   steps.sort((a, b) => a.step - b.step || Number('effects' in a) - Number('effects' in b));
+
   for (const step of steps) {
-    const found = watch.see(step);
+    const found = monitor.see(step);
     if (found) return found;
   }
   return undefined;
 }
 
-/** The operations on each key. */
+/** Splits a history into one history for each key. */
 export const byKey = (history: readonly Operation[]): (readonly Operation[])[] =>
   [...new Set(history.map(({ command }) => historyKeyOf(command)))].map((key) =>
     history.filter(({ command }) => historyKeyOf(command) === key),

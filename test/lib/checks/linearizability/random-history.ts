@@ -1,4 +1,5 @@
-// Histories for tests and measurements: clients of a simulated store that is linearizable, or slightly broken.
+// Makes random histories (lists of clients' operations) for tests and measurements. The clients use
+// a simulated key-value store that is either linearizable or slightly broken.
 
 import type { Random } from '../../../../lib/cluster/random.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
@@ -14,11 +15,14 @@ export interface Clients {
   readonly values: number;
   /** The chance that a client never hears what became of an operation. */
   readonly unknown: number;
-  /** The chance that the store goes wrong at an operation: it forgets it, executes it twice, or looks at an old state. */
+  /**
+   * The chance that the store goes wrong at an operation: it forgets it, executes it twice, or
+   * looks at an old state.
+   */
   readonly broken: number;
 }
 
-/** An operation on its way. */
+/** An operation that has been requested. It has a result once the store has executed it. */
 interface Asked {
   readonly client: string;
   readonly sequence: number;
@@ -28,64 +32,73 @@ interface Asked {
 }
 
 /**
- * A history of clients that ask one thing at a time; each operation happens at one moment between its request and its
- * answer, or, when its outcome is unknown, later or never. Histories with `broken` 0 are linearizable.
+ * A history of clients that ask one thing at a time. Each operation is executed at one moment
+ * between its request and its answer, or, if its client gives up, possibly later or never.
+ * Histories with `broken` 0 are linearizable.
  */
 export function randomHistory(random: Random, settings: Clients): readonly Operation[] {
   const clients = Array.from({ length: settings.clients }, (_, at) => `K${at + 1}`);
-  const current = new Map<string, Asked>();
+  const openByClient = new Map<string, Asked>();
   const sequences = new Map<string, number>();
-  const strays: Asked[] = [];
+  // Operations whose clients have given up, and that the store has yet to execute.
+  const abandoned: Asked[] = [];
   const history: Operation[] = [];
   let store: KeyValues = {};
-  let old = store;
+  // An earlier state, for the fault `old`.
+  let oldStore = store;
   let begun = 0;
-  for (let position = 1; begun < settings.operations || current.size > 0; position++) {
-    if (strays.length > 0 && random.chance(0.1)) {
-      const late = random.pick(strays);
-      strays.splice(strays.indexOf(late), 1);
-      happen(late);
+
+  for (let time = 1; begun < settings.operations || openByClient.size > 0; time++) {
+    if (abandoned.length > 0 && random.chance(0.1)) {
+      const late = random.pick(abandoned);
+      abandoned.splice(abandoned.indexOf(late), 1);
+      executeInStore(late);
     }
+
+    // One client's operation advances by a stage: it is requested, executed, or answered. The
+    // client can give up before either of the last two, with half of the chance each time.
     const client = random.pick(clients);
-    const asked = current.get(client);
-    if (!asked) ask(client, position);
+    const asked = openByClient.get(client);
+    if (!asked) ask(client, time);
     else if (random.chance(settings.unknown / 2)) giveUp(asked);
-    else if (asked.result === undefined) happen(asked);
+    else if (asked.result === undefined) executeInStore(asked);
     else {
-      history.push({ ...asked, answered: position, result: asked.result });
-      current.delete(client);
+      history.push({ ...asked, answered: time, result: asked.result });
+      openByClient.delete(client);
     }
   }
   return history;
 
-  function ask(client: string, position: number): void {
+  function ask(client: string, time: number): void {
     if (begun === settings.operations) return;
     begun += 1;
     const sequence = (sequences.get(client) ?? 0) + 1;
     sequences.set(client, sequence);
     const command = randomCommand(random, settings);
-    current.set(client, { client, sequence, command, invoked: position });
+    openByClient.set(client, { client, sequence, command, invoked: time });
   }
 
   /** The client hears nothing of the operation, which may still happen. */
   function giveUp({ result, ...asked }: Asked): void {
-    current.delete(asked.client);
+    openByClient.delete(asked.client);
     history.push(asked);
-    if (result === undefined) strays.push(asked);
+    if (result === undefined) abandoned.push(asked);
   }
 
-  function happen(asked: Asked): void {
+  /** Gives the operation its result. The faults `forgets` and `old` leave the store unchanged. */
+  function executeInStore(asked: Asked): void {
     const isBroken = random.chance(settings.broken);
     const how = isBroken ? random.pick(['forgets', 'twice', 'old'] as const) : 'once';
-    const before = how === 'old' ? old : store;
+    const before = how === 'old' ? oldStore : store;
     let done = execute(before, asked.command);
     asked.result = done.result;
     if (how === 'twice') done = execute(done.store, asked.command);
-    if (random.chance(0.2)) old = store;
+    if (random.chance(0.2)) oldStore = store;
     if (how === 'once' || how === 'twice') store = done.store;
   }
 }
 
+/** A write (`a=1`), an append (`a+=1`), a compare-and-set (`a=1 if a=2`), or a read (`a?`). */
 function randomCommand(random: Random, { keys, values }: Clients): string {
   const key = String.fromCharCode('a'.charCodeAt(0) + random.between(0, keys - 1));
   const value = () => random.between(1, values);

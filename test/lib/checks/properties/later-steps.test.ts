@@ -1,4 +1,7 @@
-// The checks accept a node that leaves work to a later step, and still catch the mistake that looks most like it.
+// A correct node may leave work to a later step. Each test shows that a check (a property by which
+// a node is graded) accepts that, and still catches the mistake that looks most like it.
+// `step(node, state, event, ...effects)` is a handwritten step with the node's state after it, by
+// default a follower in term 2. `entries(1, 2)` is a log with the terms 1 and 2: x=1, then x=2.
 
 import test from 'tape';
 import { commitNeedsOwnTerm } from '../../../../lib/checks/properties/leader.ts';
@@ -23,168 +26,224 @@ import { snapshotIsApplied } from '../../../../lib/checks/properties/snapshot.ts
 import { noLeaseAfterTransfer } from '../../../../lib/checks/properties/transfer.ts';
 import { compactedLog, entries, isViolated, send, step, withDisk } from '../written-steps.ts';
 
-const tick = { type: 'HeartbeatTimeout' };
+// `compactedLog(end, base, rest)` is a state with a snapshot up to index `end`, and a log that has
+// the entries `rest` after index `base`. Both indexes are in term 2.
+
+const heartbeatTimeout = { type: 'HeartbeatTimeout' };
 const append = { type: 'AppendEntries', from: 'A', to: 'B' };
-const install = { ...append, type: 'InstallSnapshot' };
-const stale = { ...append, from: 'C' };
-const staleLeader = step('C', { role: 'leader', currentTerm: 1 }, tick, send(stale));
+const install = { type: 'InstallSnapshot', from: 'A', to: 'B' };
+const appendFromC = { type: 'AppendEntries', from: 'C', to: 'B' };
+
+/** C still leads term 1, which makes its AppendEntries stale for a node in term 2. */
+const staleLeaderSends = step(
+  'C',
+  { role: 'leader', currentTerm: 1 },
+  heartbeatTimeout,
+  send(appendFromC),
+);
 
 test('a follower may load a snapshot later, or apply the entries that it has kept', (t) => {
+  // B has applied index 1. It gets a snapshot up to index 3, but keeps entries 2 and 3 in its log.
   const state = { ...compactedLog(3, 1, entries(2, 2)), commitIndex: 3, lastApplied: 1 };
-  const start = [step('B', { lastApplied: 1 }), step('B', state, install)];
+  const getsSnapshot = [step('B', { lastApplied: 1 }), step('B', state, install)];
+  const isAccused = (property, ...laterSteps) =>
+    isViolated(property, ...getsSnapshot, ...laterSteps);
   const applies = (index) =>
     step('B', { ...state, lastApplied: index }, append, { type: 'apply', index, command: 'x=2' });
-  t.notOk(isViolated(appliesInOrder, ...start, applies(2), applies(3)));
-  t.ok(isViolated(appliesInOrder, ...start, applies(2), applies(2)));
-  t.ok(isViolated(snapshotIsApplied, ...start, applies(1)), 'it has discarded that entry');
+
+  t.notOk(isAccused(appliesInOrder, applies(2), applies(3)));
+  t.ok(isAccused(appliesInOrder, applies(2), applies(2)), 'it applies an entry twice');
+  t.ok(isAccused(snapshotIsApplied, applies(1)), 'it has discarded that entry');
+
+  // The check objects at the third heartbeat in a row at which B applies nothing.
   const waits = step('B', state, append);
-  t.notOk(isViolated(snapshotIsApplied, ...start, waits, waits, applies(2), waits));
-  t.ok(isViolated(snapshotIsApplied, ...start, waits, waits, waits));
+  t.notOk(isAccused(snapshotIsApplied, waits, waits, applies(2), waits));
+  t.ok(isAccused(snapshotIsApplied, waits, waits, waits));
   t.end();
 });
 
 test('a follower may acknowledge a snapshot on disk before it discards the log there', (t) => {
   const state = compactedLog(3, 3, []);
   const replies = step('B', state, install, send({ type: 'InstallSnapshotReply', to: 'A' }));
-  t.notOk(isViolated(persistedBeforePromised, withDisk(replies, { ...state, log: entries(1) })));
-  t.ok(isViolated(persistedBeforePromised, withDisk(replies, { log: entries(1) })));
+  const isAccusedWithDisk = (saved) =>
+    isViolated(persistedBeforePromised, withDisk(replies, saved));
+  const oldLog = entries(1);
+
+  t.notOk(isAccusedWithDisk({ snapshot: state.snapshot, log: oldLog }));
+  t.ok(isAccusedWithDisk({ log: oldLog }), 'the snapshot is not on disk');
   t.end();
 });
 
-test('a follower may catch up on its work while it rejects a stale leader', (t) => {
-  const breaks = (property, after) =>
+test("a follower may do its current leader's work in the step in which it rejects a stale leader", (t) => {
+  // A has committed one entry of term 2. B does nothing on A's message, but changes its state on
+  // the message of the stale leader C.
+  const isAccused = (property, changesOfB) =>
     isViolated(
       property,
-      staleLeader,
+      staleLeaderSends,
       step('B'),
-      step('A', { role: 'leader', log: entries(2), commitIndex: 1 }, tick, send(append)),
+      step(
+        'A',
+        { role: 'leader', log: entries(2), commitIndex: 1 },
+        heartbeatTimeout,
+        send(append),
+      ),
       step('B', {}, append),
-      step('B', after, stale),
+      step('B', changesOfB, appendFromC),
     );
-  t.notOk(breaks(staleLeadersChangeNothing, { commitIndex: 1 }));
-  t.ok(breaks(staleLeadersChangeNothing, { commitIndex: 2 }));
+
+  t.notOk(isAccused(staleLeadersChangeNothing, { commitIndex: 1 }), 'it commits as far as A');
+  t.ok(isAccused(staleLeadersChangeNothing, { commitIndex: 2 }), 'it commits further than A');
+
   for (const property of [staleEntriesAreRejected, staleLeadersChangeNothing]) {
-    t.notOk(breaks(property, { log: entries(2) }), property.name);
-    t.ok(breaks(property, { log: entries(1) }), property.name);
+    t.notOk(isAccused(property, { log: entries(2) }), `${property.name}: A's entry`);
+    t.ok(isAccused(property, { log: entries(1) }), `${property.name}: an entry of C's term`);
   }
   t.end();
 });
 
-test('a removed leader may resign while it handles any event', (t) => {
-  const old = { type: 'AppendEntries', from: 'B', to: 'A' };
-  const rejection = { ...append, type: 'AppendEntriesReply', success: false };
-  const preVote = { ...append, type: 'PreVote' };
-  for (const [property, event] of [
-    [staleLeadersChangeNothing, stale],
-    [staleRejectionsDoNotDepose, rejection],
-    [preVotesChangeNothing, preVote],
-    [refusalKeepsTimer, preVote],
-  ]) {
-    const breaks = (...voters) =>
+test('a removed leader may resign on a message that must not affect a leader that is a voter', (t) => {
+  const oldAppend = { type: 'AppendEntries', from: 'B', to: 'A' };
+  const oldRejection = { type: 'AppendEntriesReply', from: 'A', to: 'B', success: false };
+  const preVote = { type: 'PreVote', from: 'A', to: 'B' };
+  const restartTimer = { type: 'restartTimer', timer: 'election' };
+  const cases = [
+    { property: staleLeadersChangeNothing, message: appendFromC },
+    { property: staleRejectionsDoNotDepose, message: oldRejection },
+    { property: preVotesChangeNothing, message: preVote },
+    { property: refusalKeepsTimer, message: preVote },
+  ];
+
+  for (const { property, message } of cases) {
+    const isAccusedWithVoters = (voters) =>
       isViolated(
         property,
-        staleLeader,
-        step('B', { currentTerm: 1 }, tick, send(old)),
-        step('A', {}, old, send(rejection)),
+        // These three steps send the stale messages: C's request, and A's reply to one of term 1.
+        staleLeaderSends,
+        step('B', { currentTerm: 1 }, heartbeatTimeout, send(oldAppend)),
+        step('A', {}, oldAppend, send(oldRejection)),
+        // B leads term 2, and becomes a follower while it handles the message.
         step('B', { role: 'leader', votedFor: 'B' }),
-        step('B', { votedFor: 'B', configuration: [voters] }, event, {
-          type: 'restartTimer',
-          timer: 'election',
-        }),
+        step('B', { votedFor: 'B', configuration: [voters] }, message, restartTimer),
       );
-    t.deepEqual([breaks('A'), breaks('A', 'B')], [false, true], property.name);
+
+    const ifRemoved = isAccusedWithVoters(['A']);
+    const ifVoter = isAccusedWithVoters(['A', 'B']);
+
+    t.deepEqual([ifRemoved, ifVoter], [false, true], property.name);
   }
   t.end();
 });
 
 test('a removed leader may go on until it has applied its removal', (t) => {
+  // The entry at index 1 removes A, and is committed.
   const configuration = [['B']];
-  const state = {
+  const leader = {
     role: 'leader',
     configuration,
     log: [{ term: 2, configuration }],
     commitIndex: 1,
   };
-  const breaks = (lastApplied) =>
-    isViolated(removedLeaderLeaves, ...Array(20).fill(step('A', { ...state, lastApplied }, tick)));
-  t.notOk(breaks(0));
-  t.ok(breaks(1));
+  const isAccused = ({ lastApplied }) => {
+    // Once A has applied the entry, the check objects at its 12th heartbeat, so 20 are plenty.
+    const heartbeats = Array(20).fill(step('A', { ...leader, lastApplied }, heartbeatTimeout));
+    return isViolated(removedLeaderLeaves, ...heartbeats);
+  };
+
+  t.notOk(isAccused({ lastApplied: 0 }));
+  t.ok(isAccused({ lastApplied: 1 }));
   t.end();
 });
 
-test('an earlier read may be answered in the step in which a lease read arrives', (t) => {
-  const read = (client) => ({
+test('a node without a lease may answer an earlier read in the step in which a lease read arrives', (t) => {
+  const readBy = (client) => ({
     type: 'ClientRequest',
     command: 'x?',
     client,
     sequence: 1,
     read: 'lease',
   });
+  const answerTo = (client) => ({ ...readBy(client), type: 'answer', applied: true });
   const state = { peers: ['B', 'C'] };
+
+  // A has no lease, by either check: it has sent TimeoutNow, and it is a follower. Only a read that
+  // is answered in the step in which it first arrives certainly relies on a lease.
   for (const property of [noLeaseAfterTransfer, readsAreConfirmed]) {
-    const breaks = (asker, answered) =>
+    const isAccused = ({ asks, isAnswered }) =>
       isViolated(
         property,
-        step('A', state, read('Ann'), send({ type: 'TimeoutNow', to: 'B' })),
-        step('A', state, read(asker), { ...read(answered), type: 'answer', applied: true }),
+        step('A', state, readBy('Ann'), send({ type: 'TimeoutNow', to: 'B' })),
+        step('A', state, readBy(asks), answerTo(isAnswered)),
       );
-    t.deepEqual(
-      [breaks('Ben', 'Ann'), breaks('Ann', 'Ann'), breaks('Ben', 'Ben')],
-      [false, false, true],
-      property.name,
-    );
+
+    const forEarlierRead = isAccused({ asks: 'Ben', isAnswered: 'Ann' });
+    const forRetriedRead = isAccused({ asks: 'Ann', isAnswered: 'Ann' });
+    const forNewRead = isAccused({ asks: 'Ben', isAnswered: 'Ben' });
+
+    t.deepEqual([forEarlierRead, forRetriedRead, forNewRead], [false, false, true], property.name);
   }
   t.end();
 });
 
-test('a node that leads by now may still commit what its former leader had committed', (t) => {
-  const state = { log: entries(1), peers: ['A', 'C'] };
-  const leads = { ...state, role: 'leader', currentTerm: 3 };
-  const breaks = (commitIndex) =>
+test('a new leader may commit an entry of an older term if its former leader had committed it', (t) => {
+  const follower = { log: entries(1), peers: ['A', 'C'] };
+  const leader = { ...follower, role: 'leader', currentTerm: 3 };
+  // B hears from A, becomes the leader of term 3, and only then commits the entry of term 1.
+  const isAccused = ({ commitIndexOfA }) =>
     isViolated(
       commitNeedsOwnTerm,
-      step('A', { log: entries(1), commitIndex }),
-      step('B', state, append),
-      step('B', leads, tick),
-      step('B', { ...leads, commitIndex: 1 }, tick),
+      step('A', { log: entries(1), commitIndex: commitIndexOfA }),
+      step('B', follower, append),
+      step('B', leader, heartbeatTimeout),
+      step('B', { ...leader, commitIndex: 1 }, heartbeatTimeout),
     );
-  t.deepEqual([breaks(1), breaks(0)], [false, true]);
+
+  const ifCommittedByA = isAccused({ commitIndexOfA: 1 });
+  const otherwise = isAccused({ commitIndexOfA: 0 });
+
+  t.deepEqual([ifCommittedByA, otherwise], [false, true]);
   t.end();
 });
 
-test('a new voter has caught up, even if a later leader has since replaced its entries', (t) => {
-  const leads = { role: 'leader', log: entries(2), configuration: [['A']] };
+test('a new voter counts as caught up, even if a later leader has since replaced its entries', (t) => {
+  const leader = { role: 'leader', log: entries(2), configuration: [['A']] };
   const configuration = [['A', 'B']];
-  const breaks = (log) =>
+  const hasAddedB = { ...leader, configuration, log: [...entries(2), { term: 2, configuration }] };
+  const isAccusedIfBStored = (log) =>
     isViolated(
       newVotersHaveCaughtUp,
-      step('A', leads),
-      step('A', leads, { type: 'ChangeConfiguration', voters: ['A', 'B'] }),
+      step('A', leader),
+      step('A', leader, { type: 'ChangeConfiguration', voters: ['A', 'B'] }),
       step('B', { log }, append),
-      step('B', { log: entries(3) }, stale),
-      step(
-        'A',
-        { ...leads, configuration, log: [...entries(2), { term: 2, configuration }] },
-        tick,
-      ),
+      // Before A makes B a voter, C replaces B's log with an entry of term 3.
+      step('B', { log: entries(3) }, appendFromC),
+      step('A', hasAddedB, heartbeatTimeout),
     );
-  t.deepEqual([breaks(entries(2)), breaks([])], [false, true]);
+
+  const ifOnceCaughtUp = isAccusedIfBStored(leader.log);
+  const ifNeverCaughtUp = isAccusedIfBStored([]);
+
+  t.deepEqual([ifOnceCaughtUp, ifNeverCaughtUp], [false, true]);
   t.end();
 });
 
-test('a successor that has not begun its term yet may grant a pre-vote', (t) => {
+test('a follower that hears from its leader may grant a pre-vote once it has received TimeoutNow', (t) => {
   const preVote = { type: 'PreVote', from: 'C', to: 'B' };
-  const takeOver = { type: 'TimeoutNow', from: 'A', to: 'B', term: 2 };
-  const breaks = (event) =>
+  // B handles the event without starting an election yet, and then grants C's pre-vote.
+  const isAccusedAfter = (event) =>
     isViolated(
       preVotesPredictVotes,
       step('B'),
-      step('A', { role: 'leader' }, tick, send(append)),
+      step('A', { role: 'leader' }, heartbeatTimeout, send(append)),
       step('B', {}, append),
       step('B', {}, event),
-      step('C', {}, tick, send(preVote)),
+      step('C', {}, heartbeatTimeout, send(preVote)),
       step('B', {}, preVote, send({ type: 'PreVoteReply', to: 'C', voteGranted: true })),
     );
-  t.deepEqual([breaks(takeOver), breaks(tick)], [false, true]);
+
+  const afterTimeoutNow = isAccusedAfter({ type: 'TimeoutNow', from: 'A', to: 'B', term: 2 });
+  const afterOtherEvent = isAccusedAfter(heartbeatTimeout);
+
+  t.deepEqual([afterTimeoutNow, afterOtherEvent], [false, true]);
   t.end();
 });

@@ -1,4 +1,7 @@
-// A follower is blamed for not installing a snapshot only if it has no good reason.
+// Tests the check that a follower installs a snapshot that it needs. It must blame the follower
+// only if there is no good reason to refuse. In every run here, the follower B installs nothing.
+// `step(node, state, event, ...effects)` is a handwritten step with the node's state after it, by
+// default a follower in term 2. `entries(1, 2)` is a log with the terms 1 and 2: x=1, then x=2.
 
 import test from 'tape';
 import { neededSnapshotsAreInstalled } from '../../../../lib/checks/requirements/snapshots.ts';
@@ -7,8 +10,12 @@ import { compactedLog, entries, send, step, violationIn } from '../written-steps
 /** B's log is longer than A's snapshot, which ends at index 4 of term 2, but is from term 1. */
 const conflicting = { log: entries(1, 1, 1, 1, 1) };
 
-/** Two steps: the leader A sends InstallSnapshot with a heartbeat, and B installs nothing. */
-function offer(fields, { end = 4, term = 2, follower = conflicting, hasTimer = false } = {}) {
+/**
+ * Two steps: the leader A sends InstallSnapshot with a heartbeat, and B receives it. The message
+ * carries `payload`, or else the whole snapshot, which ends at index `end`. `term` is A's term,
+ * `follower` is B's state afterward, and `hasTimer` says whether B's timers are running.
+ */
+function offer(payload, { end = 4, term = 2, follower = conflicting, hasTimer = false } = {}) {
   const leader = { role: 'leader', currentTerm: term, ...compactedLog(end, end, []) };
   const message = {
     type: 'InstallSnapshot',
@@ -17,7 +24,7 @@ function offer(fields, { end = 4, term = 2, follower = conflicting, hasTimer = f
     term,
     lastIncludedIndex: end,
     lastIncludedTerm: 2,
-    ...(fields ?? { snapshot: leader.snapshot }),
+    ...(payload ?? { snapshot: leader.snapshot }),
   };
   return [
     step('A', leader, { type: 'HeartbeatTimeout' }, send(message)),
@@ -25,59 +32,91 @@ function offer(fields, { end = 4, term = 2, follower = conflicting, hasTimer = f
   ];
 }
 
-const whole = (options?) => offer(undefined, options);
-const chunk = (offset: number, done = false, options?) =>
-  offer({ offset, data: 'ab', done }, options);
-const again = (each) => Array.from({ length: 5 }, () => each);
+const wholeSnapshot = (options?) => offer(undefined, options);
 
-/** The number of the step that is blamed, counted from 1, if any. */
-const blamedIn = (...steps) =>
-  violationIn(neededSnapshotsAreInstalled, step('B', conflicting), ...steps.flat())?.earlier.step;
+// A snapshot in chunks has three of them, with two characters each.
+const firstChunk = (options?) => offer({ offset: 0, data: 'ab', done: false }, options);
+const secondChunk = (options?) => offer({ offset: 2, data: 'ab', done: false }, options);
+const lastChunk = () => offer({ offset: 4, data: 'ab', done: true });
+
+/** The check objects once the follower has let three repeats pass, so five times are enough. */
+const fiveTimes = (steps) => Array.from({ length: 5 }, () => steps).flat();
+
+/**
+ * The number of the step that is blamed, if any. B's initial state is step 0, and an offer takes
+ * two steps, so the nth offer arrives in step 2n.
+ */
+function findBlamedStep(...steps) {
+  const initial = step('B', conflicting);
+  return violationIn(neededSnapshotsAreInstalled, initial, ...steps.flat())?.earlier.step;
+}
 
 test('the step in which a needed snapshot is first complete is blamed', (t) => {
-  t.equal(blamedIn(...again(whole())), 2, 'the first arrival');
-  t.equal(blamedIn(chunk(0), chunk(2), ...again(chunk(4, true))), 6, 'the third arrival');
-  t.equal(blamedIn(chunk(0), chunk(2), chunk(2), ...again(chunk(4, true))), 8, 'after a repeat');
+  const lastChunks = fiveTimes(lastChunk());
+
+  t.equal(findBlamedStep(fiveTimes(wholeSnapshot())), 2, 'the first offer');
+  t.equal(findBlamedStep(firstChunk(), secondChunk(), lastChunks), 6, 'the third offer');
+  t.equal(
+    findBlamedStep(firstChunk(), secondChunk(), secondChunk(), lastChunks),
+    8,
+    'the fourth offer, because one chunk came twice',
+  );
   t.end();
 });
 
 test('a follower may refuse a snapshot that is stale, or that it does not need', (t) => {
-  const matching = { log: entries(2, 2, 2, 2, 2) };
+  const fromOlderTerm = wholeSnapshot({ term: 1 });
+  const toMatchingLog = wholeSnapshot({ follower: { log: entries(2, 2, 2, 2, 2) } });
+  const toSnapshotUpTo6 = wholeSnapshot({ follower: compactedLog(6, 6, []) });
+  const startOfNewer = firstChunk({ end: 8 });
 
-  t.equal(blamedIn(...again(whole({ term: 1 }))), undefined, 'from an earlier leader');
-  t.equal(blamedIn(...again(whole({ follower: matching }))), undefined, 'its log has the entry');
+  t.equal(findBlamedStep(fiveTimes(fromOlderTerm)), undefined, 'from an earlier leader');
+  t.equal(findBlamedStep(fiveTimes(toMatchingLog)), undefined, 'its log has the entry');
+  t.equal(findBlamedStep(fiveTimes(toSnapshotUpTo6)), undefined, 'it is ahead');
   t.equal(
-    blamedIn(...again(whole({ follower: compactedLog(6, 6, []) }))),
+    findBlamedStep(startOfNewer, fiveTimes(wholeSnapshot())),
     undefined,
-    'it is ahead',
+    'a newer snapshot has begun',
   );
-  t.equal(blamedIn(chunk(0, false, { end: 8 }), ...again(whole())), undefined, 'a newer has begun');
   t.end();
 });
 
 test('a follower may refuse chunks that do not make a whole snapshot', (t) => {
-  const last = again(chunk(4, true));
-  const startsOver = chunk(2, false, { follower: { ...conflicting, receiving: null } });
-  const restart = { ...step('B', conflicting), restarted: true };
+  const lastChunks = fiveTimes(lastChunk());
 
-  t.equal(blamedIn(...again(chunk(0))), undefined, 'the leader never goes on');
-  t.equal(blamedIn(chunk(0), ...last), undefined, 'a chunk is missing');
-  t.equal(blamedIn(chunk(2), chunk(0), ...last), undefined, 'out of order');
+  t.equal(findBlamedStep(fiveTimes(firstChunk())), undefined, 'the leader never goes on');
+  t.equal(findBlamedStep(firstChunk(), lastChunks), undefined, 'a chunk is missing');
+  t.equal(findBlamedStep(secondChunk(), firstChunk(), lastChunks), undefined, 'out of order');
+
+  // If a repeated chunk changes B's state in any way, B may have thrown its chunks away.
+  const startsOver = secondChunk({ follower: { ...conflicting, receiving: null } });
   t.equal(
-    blamedIn(chunk(0), chunk(2), startsOver, ...last),
+    findBlamedStep(firstChunk(), secondChunk(), startsOver, lastChunks),
     undefined,
     'it starts over on a repeat',
   );
-  t.equal(blamedIn(chunk(0), chunk(2), restart, ...last), undefined, 'a crash lost the chunks');
-  t.equal(blamedIn(...again(offer({ part: 1, text: 'ab' }))), undefined, 'fields of its own');
+
+  const restart = { ...step('B', conflicting), restarted: true };
+  t.equal(
+    findBlamedStep(firstChunk(), secondChunk(), restart, lastChunks),
+    undefined,
+    'a crash lost the chunks',
+  );
+
+  const unknownFormat = offer({ part: 1, text: 'ab' });
+  t.equal(
+    findBlamedStep(fiveTimes(unknownFormat)),
+    undefined,
+    "the check can't follow chunks with other fields than Figure 13's",
+  );
   t.end();
 });
 
 test('a follower may defer the installation until its own timer runs out', (t) => {
-  const withTimer = whole({ hasTimer: true });
+  const whileTimerRuns = wholeSnapshot({ hasTimer: true });
   const timeout = step('B', conflicting, { type: 'HeartbeatTimeout' });
 
-  t.equal(blamedIn(...again(withTimer)), undefined);
-  t.equal(blamedIn(...again([...withTimer, timeout])), 2, 'but not forever');
+  t.equal(findBlamedStep(fiveTimes(whileTimerRuns)), undefined, 'the timer never runs out');
+  t.equal(findBlamedStep(fiveTimes([...whileTimerRuns, timeout])), 2, 'it runs out each time');
   t.end();
 });

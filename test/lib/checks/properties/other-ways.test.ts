@@ -1,4 +1,7 @@
-// A check of safety does not assume how or when a node does something.
+// Checks (the properties by which a node is graded) must not assume how or when a node does
+// something. Each test has a correct way other than ours, and the mistake that looks most like it.
+// `step(node, state, event, ...effects)` is a handwritten step with the node's state after it, by
+// default a follower in term 2.
 
 import test from 'tape';
 import { appliesInOrder } from '../../../../lib/checks/properties/state-machine.ts';
@@ -11,76 +14,93 @@ import {
 } from '../../../../lib/checks/properties/follower.ts';
 import { isViolated, send, step } from '../written-steps.ts';
 
-const tick = { type: 'HeartbeatTimeout' };
+const heartbeatTimeout = { type: 'HeartbeatTimeout' };
 const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
-const entry = { term: 2, command: 'x=1' };
-const leads = step('A', { role: 'leader', log: [entry], commitIndex: 1 }, tick, send(append));
 
 test('a follower may store and commit later what its leader has sent, but nothing else', (t) => {
-  const later = (property, was, is) =>
+  const entryOfA = { term: 2, command: 'x=1' };
+  const leader = { role: 'leader', log: [entryOfA], commitIndex: 1 };
+  // B does nothing on A's message, and changes its state only at a later timeout.
+  const isAccused = (property, { before = {}, after }) =>
     isViolated(
       property,
       step('A'),
-      step('B', was),
-      leads,
-      step('B', was, append),
-      step('B', is, tick),
+      step('B', before),
+      step('A', leader, heartbeatTimeout, send(append)),
+      step('B', before, append),
+      step('B', after, heartbeatTimeout),
     );
-  t.notOk(later(onlyLeadersCreateEntries, {}, { log: [entry] }));
-  t.ok(later(onlyLeadersCreateEntries, {}, { log: [{ term: 2, command: 'x=2' }] }));
-  const old = { log: [{ term: 1, command: 'x=0' }] };
-  t.notOk(later(onlyConflictsTruncate, old, { log: [entry] }));
-  t.ok(later(onlyConflictsTruncate, old, { log: [] }));
-  t.notOk(later(followersNeverCommitAhead, {}, { commitIndex: 1 }));
-  t.ok(later(followersNeverCommitAhead, {}, { commitIndex: 2 }));
+
+  const inventedEntry = { term: 2, command: 'x=2' };
+  t.notOk(isAccused(onlyLeadersCreateEntries, { after: { log: [entryOfA] } }));
+  t.ok(isAccused(onlyLeadersCreateEntries, { after: { log: [inventedEntry] } }));
+
+  const conflicting = { log: [{ term: 1, command: 'x=0' }] };
+  t.notOk(isAccused(onlyConflictsTruncate, { before: conflicting, after: { log: [entryOfA] } }));
+  t.ok(isAccused(onlyConflictsTruncate, { before: conflicting, after: { log: [] } }));
+
+  t.notOk(isAccused(followersNeverCommitAhead, { after: { commitIndex: 1 } }));
+  t.ok(isAccused(followersNeverCommitAhead, { after: { commitIndex: 2 } }));
   t.end();
 });
 
-test('a voter may measure its wait by any timer, and a pre-vote is no vote', (t) => {
+test("after replying to its leader, a node may vote only after a timeout, or for the leader's successor", (t) => {
   const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A', term: 2 };
-  const asks = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
-  const vote = { type: 'RequestVoteReply', from: 'B', to: 'C', term: 3, voteGranted: true };
-  const votes = (message, ...between) =>
+  const requestVote = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
+  const voteForC = { type: 'RequestVoteReply', from: 'B', to: 'C', term: 3, voteGranted: true };
+  const isAccused = (vote, ...stepsBetween) =>
     isViolated(
       votersHonorLeases,
       step('B', {}, append, send(reply)),
-      ...between,
-      step('B', {}, asks, send(message)),
+      ...stepsBetween,
+      step('B', {}, requestVote, send(vote)),
     );
-  t.ok(votes(vote));
-  t.notOk(votes(vote, step('B', {}, tick)));
-  t.notOk(votes({ ...vote, preVote: true }));
-  const handsOver = (target) =>
+  const transferTo = (target) =>
     step('A', { role: 'leader' }, { type: 'TransferLeadership', target });
-  t.notOk(votes(vote, handsOver('C')));
-  t.ok(votes(vote, handsOver('D')));
+
+  t.ok(isAccused(voteForC), 'B votes at once');
+  t.notOk(isAccused(voteForC, step('B', {}, heartbeatTimeout)), 'B may wait by any timer');
+  t.notOk(isAccused({ ...voteForC, preVote: true }), 'a pre-vote is not a vote');
+  t.notOk(isAccused(voteForC, transferTo('C')), 'C is the successor');
+  t.ok(isAccused(voteForC, transferTo('D')), 'another node is the successor');
   t.end();
 });
 
 test('an entry without a command may be applied as a no-op, but not as a write', (t) => {
   const state = { log: [{ term: 2 }], commitIndex: 1, lastApplied: 1 };
-  const applies = (command) =>
+  const isAccusedIfApplies = (command) =>
     isViolated(
       appliesInOrder,
       step('B'),
       step('B', state, append, { type: 'apply', index: 1, command }),
     );
-  t.notOk(applies('no-op'));
-  t.ok(applies('x=1'));
+
+  t.notOk(isAccusedIfApplies('no-op'));
+  t.ok(isAccusedIfApplies('x=1'));
   t.end();
 });
 
 test('a candidate may yield to a rival only if it cannot win, or only asks for pre-votes', (t) => {
-  const yields = (peers, term, ...effects) =>
+  // A is a candidate in term 2, and becomes a follower when its rival B asks for its vote.
+  const isAccused = ({ peers, rivalTerm, effects = [] }) =>
     isViolated(
       candidatesDoNotGiveUpEarly,
-      step('A', { role: 'candidate', votedFor: 'A', peers }, tick, ...effects),
-      step('A', { votedFor: 'A', peers }, { type: 'RequestVote', from: 'B', to: 'A', term }),
+      step('A', { role: 'candidate', votedFor: 'A', peers }, heartbeatTimeout, ...effects),
+      step(
+        'A',
+        { votedFor: 'A', peers },
+        { type: 'RequestVote', from: 'B', to: 'A', term: rivalTerm },
+      ),
     );
-  t.ok(yields(['B', 'C'], 2));
-  t.notOk(yields(['B'], 2), 'its only voter has voted for itself');
-  t.ok(yields(['B'], 1), 'but that was in an older term');
-  for (const asks of [{ type: 'PreVote' }, { type: 'RequestVote', preVote: true }])
-    t.notOk(yields(['B', 'C'], 2, send({ ...asks, from: 'A', to: 'B' })));
+
+  t.ok(isAccused({ peers: ['B', 'C'], rivalTerm: 2 }), "A can still win with C's vote");
+  t.notOk(isAccused({ peers: ['B'], rivalTerm: 2 }), 'its only peer has voted for itself');
+  t.ok(isAccused({ peers: ['B'], rivalTerm: 1 }), 'B voted for itself only in an older term');
+
+  // Designs spell a request for a pre-vote in two ways.
+  for (const preVote of [{ type: 'PreVote' }, { type: 'RequestVote', preVote: true }]) {
+    const effects = [send({ ...preVote, from: 'A', to: 'B' })];
+    t.notOk(isAccused({ peers: ['B', 'C'], rivalTerm: 2, effects }), preVote.type);
+  }
   t.end();
 });
