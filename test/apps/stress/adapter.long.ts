@@ -1,4 +1,5 @@
-// Our Go code is linted like the rest.
+// Lints our Go code: the adapter, which connects a student's Go Raft for MIT 6.5840 to `stress`,
+// and the Go Raft that our own tests use.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -7,17 +8,19 @@ import { packageRoot } from '../../../lib/root.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0;
 
-test('go vet finds nothing in the adapter, and all Go code is formatted', { skip }, (t) => {
+test('go vet finds nothing in the adapter', { skip }, (t) => {
   const vet = spawnSync('go', ['vet', './...'], { cwd: join(packageRoot, 'apps/stress/adapter') });
+
   t.equal(vet.status, 0, `go vet: ${vet.stderr}`);
-  // gofmt succeeds even if it lists files.
-  const { status, stdout } = spawnSync(
-    'gofmt',
-    ['-l', 'apps/stress/adapter', 'test/apps/stress/lab'],
-    {
-      cwd: packageRoot,
-    },
-  );
-  t.deepEqual([status, `${stdout}`], [0, '']);
+  t.end();
+});
+
+test("gofmt would change nothing in the adapter or in the tests' Raft", { skip }, (t) => {
+  const folders = ['apps/stress/adapter', 'test/apps/stress/lab'];
+
+  const { status, stdout } = spawnSync('gofmt', ['-l', ...folders], { cwd: packageRoot });
+
+  // gofmt succeeds even if it lists unformatted files, so its output matters, too.
+  t.deepEqual([status, String(stdout)], [0, ''], 'gofmt exits with 0, and lists no file');
   t.end();
 });

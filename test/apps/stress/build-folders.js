@@ -1,10 +1,12 @@
-// Gives the builds of labs the same few folders, because Go compiles our adapter again for every new path.
+// Speeds up the tests that build a lab (Go code for MIT 6.5840). `stress` builds each lab in a new
+// temporary folder, and Go compiles our adapter again for every path that it has not seen. So the
+// tests reuse a few paths: raft-lab-1, raft-lab-2, and so on.
 
 const fs = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 
-/** Makes the first such folder that doesn't exist. That locks it, until its owner deletes it. */
+/** Creates the first of those folders that doesn't exist. It is taken until it is deleted. */
 function claimBuildFolder() {
   for (let number = 1; ; number++) {
     const folder = join(tmpdir(), `raft-lab-${number}`);
@@ -17,6 +19,8 @@ function claimBuildFolder() {
   }
 }
 
+// command.ts preloads this file into the `stress` process with `--require`. There, a request for a
+// build folder gets one of ours instead of a random name.
 if (module.isPreloading) {
   const { mkdtempSync } = fs;
   fs.mkdtempSync = (prefix) =>

@@ -1,4 +1,6 @@
-// Runs `raft-notebook stress` as a user does, and knows what each planted bug should be called.
+// Helpers that run `raft-notebook stress` as a user does. We have two Rafts for it: a node in
+// JavaScript that speaks Maelstrom's protocol, and a lab (Go code for MIT 6.5840). Both are correct
+// unless a bug is switched on. The tables near the end say which checks may report each bug.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,30 +15,37 @@ import { packageRoot } from '../../../lib/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { claimBuildFolder } from './build-folders.js';
 
+/** The shell command that starts the JavaScript node. maelstrom/options.js lists its flags. */
 export const testNodeCommand = (flags = '') =>
   `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/raft.js'))} ${flags}`;
 
 export const testLabFolder = join(packageRoot, 'test/apps/stress/lab');
 
+/** Creates an empty folder, which is deleted when the test ends. */
 export function scratchFolder(t: Test) {
   const folder = mkdtempSync(join(tmpdir(), 'stress-test-'));
   t.teardown(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
+/** Like `scratchFolder`, but with a path that Go's build cache may know. See build-folders.js. */
 export function buildFolder(t: Test) {
   const folder = claimBuildFolder();
   t.teardown(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** For a build that all tests of a file share. */
+/** Creates a folder that lasts until the process exits, for a build that a file's tests share. */
 export function sharedFolder(prefix: string) {
   const folder = mkdtempSync(join(tmpdir(), prefix));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
+/**
+ * Starts `stress` in a child process. `result` resolves when it has exited. There, `says` is its
+ * standard output and standard error on one line, so that patterns don't depend on line wrapping.
+ */
 export function startStress(t: Test, args: string[], env = {}, cwd = scratchFolder(t)) {
   const command = [
     '--require',
@@ -47,32 +56,36 @@ export function startStress(t: Test, args: string[], env = {}, cwd = scratchFold
     cwd,
     env: { ...process.env, npm_package_name: '', ...env },
   });
-  const result = Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]).then(
-    // Without the line breaks of the terminal.
-    ([output, errors, [code]]) => ({ says: `${output} ${errors}`.replace(/\s+/g, ' '), code, cwd }),
-  );
+
+  const finished = Promise.all([text(child.stdout), text(child.stderr), once(child, 'exit')]);
+  const result = finished.then(([output, errors, [code]]) => {
+    const says = `${output} ${errors}`.replace(/\s+/g, ' ');
+    return { says, code, cwd };
+  });
   return { child, result };
 }
 
+/** Runs `stress` to its end, and returns the `result` of `startStress`. */
 export const runStress = (...args: Parameters<typeof startStress>) => startStress(...args).result;
 
-/** Leaves the results in `out`. */
+/** Runs `stress` on a lab, with flags separated by spaces. The results go to `out` in its `cwd`. */
 export const stressLab = (t: Test, lab: string, flags: string, env = {}) =>
   runStress(t, [lab, ...flags.split(' '), '--out', 'out'], env);
 
+/** The path of the recording that a run with `--out out` has written. */
 export const recordingOf = ({ cwd }: { cwd: string }) => join(cwd, 'out/recording.jsonl.gz');
 
 export const readGzipped = (file: string) => String(gunzipSync(readFileSync(file)));
 
-/** Changes the first place in a file that matches. */
-export function replaceInFile(file: string, at: string | RegExp, becomes: string) {
+/** Replaces the first match in a file. Throws if that changes nothing. */
+export function replaceInFile(file: string, pattern: string | RegExp, replacement: string) {
   const before = readFileSync(file, 'utf8');
-  const after = before.replace(at, becomes);
-  if (after === before) throw new Error(`expected ${at} in ${file}`);
+  const after = before.replace(pattern, replacement);
+  if (after === before) throw new Error(`expected ${pattern} in ${file}`);
   writeFileSync(file, after);
 }
 
-/** Writes each text to its path in a folder. */
+/** Writes each text to its path in a folder, and returns the folder. */
 export function writeFilesInto(folder: string, files: Record<string, string>) {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -81,7 +94,10 @@ export function writeFilesInto(folder: string, files: Record<string, string>) {
   return folder;
 }
 
-/** The rules that describe each bug. One that loses or changes entries can show in several ways. */
+/**
+ * For each bug, the checks that may report it. Any one of them will do, because a bug that loses or
+ * changes entries can show in several ways.
+ */
 export const rulesByBug = {
   'votes-twice': [stressChecks.oneVote],
   'votes-for-stale-log': [stressChecks.upToDate],
@@ -102,14 +118,17 @@ export const rulesByBug = {
   'stops-campaigning': [stressChecks.progress],
 };
 
-/** Only a lab shows what it applies. */
+/** Bugs in applying entries. Only a lab reports what it applies, so only there can they show. */
 export const rulesByLabOnlyBug = {
   followercommit: [stressChecks.stateMachineSafety],
   asyncapply: [stressChecks.appliesInOrder],
   keepapplied: [stressChecks.appliesInOrder],
 };
 
-/** It takes virtual time to find these. The stale ones act on what they read before they released a lock. */
+/**
+ * Bugs that are found only in virtual time, where a lab runs on a simulated clock. With a `stale-`
+ * bug, a node acts on what it read before it released a lock.
+ */
 export const rulesByVirtualTimeBug = {
   'ping-pong': [stressChecks.catchesUp],
   'keeps-conflicting-tail': [stressChecks.conflictIsDiscarded],
@@ -119,10 +138,16 @@ export const rulesByVirtualTimeBug = {
 
 export const hasGo = () => spawnSync('go', ['version']).status === 0;
 
-/** Four runs at once are twenty processes, which keeps a small machine busy. */
+/**
+ * Runs the jobs four at a time, and empties the array. Four runs of five nodes are twenty
+ * processes, which keeps a small machine busy.
+ */
 export async function inParallel(jobs: (() => Promise<void>)[]) {
-  const work = async () => {
-    for (let job = jobs.shift(); job; job = jobs.shift()) await job();
+  const runRemainingJobs = async () => {
+    while (jobs.length > 0) {
+      const job = jobs.shift();
+      await job();
+    }
   };
-  await Promise.all([work(), work(), work(), work()]);
+  await Promise.all(Array.from({ length: 4 }, runRemainingJobs));
 }

@@ -1,4 +1,6 @@
-// A failure for which our Go or Python may be too old names its version, and is listed for the instructor.
+// A student's program may fail only because the grader's Go or Python is older than the student's.
+// If the error looks like that, a note in the gradebook tells the instructor which version was
+// used. The grader can't know which release is the newest, so only the error decides.
 
 import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,14 +14,19 @@ import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
+// The fake tools are shell scripts.
 const skip = process.platform === 'win32';
 const chapter = assignmentNamed('01-roles');
 
-/** What is under "Please check". A script stands in for the tool: it tells its version, and fails at anything else. */
-async function notesWith(tool: string, version: string, error: string) {
+/**
+ * Grades a program with a fake `go` or `python3`, which prints `version` if it is asked for its
+ * version, and otherwise fails with `error`. Returns the notes in the student's gradebook row.
+ */
+async function gradeWithFakeTool(tool: string, version: string, error: string) {
   const script = `#!/bin/sh\ncase $1 in *version) echo '${version}';; *) echo '${error}' >&2; exit 1;; esac`;
   const folder = createFolderWith({ [tool]: script });
   chmodSync(join(folder, tool), 0o755);
+
   const command = `${quoteForShell(join(folder, tool))} raft`;
   const flags = tool === 'go' ? { build: command, exec: './raft' } : { exec: command };
   const submitted = { ...parseProgramCommands(flags, { chapters: [chapter] }), folder };
@@ -30,46 +37,74 @@ async function notesWith(tool: string, version: string, error: string) {
     seed: 1,
     waived: [],
   });
+
   const tests = results.map((result) => ({ ...result, points: 0, maxPoints: 5 }));
-  return buildGradebookRow('ada', 1, { submission: 'ada', seed: 1, tests }, []).notes.join('\n');
+  const row = buildGradebookRow('ada', 1, { submission: 'ada', seed: 1, tests }, []);
+  return row.notes.join('\n');
 }
 
-test('a build that fails in a line of code may be the fault of any Go', { skip }, async (t) => {
-  const go = (version, error) => notesWith('go', `go version go${version} linux/amd64`, error);
-  for (const [version, error] of [
-    ['1.19.8', './raft.go:87:9: undefined: min'],
-    ['1.26.3', './raft.go:9:20: syntax error: method must have no type parameters'],
-    ['1.99.0', './raft.go:87:9: undefined: slices.Newest'],
-    ['1.26.3', 'go: go.mod requires go >= 1.27'],
-  ])
-    t.equal(
-      await go(version, error),
-      `The submission cannot be loaded: ${error}. The program was graded with Go ${version}. If the program works on another computer, Go ${version} might be too old for it.`,
-    );
-  t.equal(
-    await go('1.19.8', 'compile: signal: killed'),
-    'The submission cannot be loaded: compile: signal: killed.',
-  );
+const gradeWithGo = (version, error) =>
+  gradeWithFakeTool('go', `go version go${version} linux/amd64`, error);
+
+const gradeWithPython = (version, error) =>
+  gradeWithFakeTool('python3', `Python ${version}`, error);
+
+test(
+  'a build error in the code or in go.mod gets a note about the Go version',
+  { skip },
+  async (t) => {
+    const cases = [
+      { version: '1.19.8', error: './raft.go:87:9: undefined: min' },
+      {
+        version: '1.26.3',
+        error: './raft.go:9:20: syntax error: method must have no type parameters',
+      },
+      // No version is so high that it can't be outdated.
+      { version: '1.99.0', error: './raft.go:87:9: undefined: slices.Newest' },
+      { version: '1.26.3', error: 'go: go.mod requires go >= 1.27' },
+    ];
+
+    for (const { version, error } of cases) {
+      const notes = await gradeWithGo(version, error);
+
+      t.equal(
+        notes,
+        `The submission cannot be loaded: ${error}. The program was graded with Go ${version}. If the program works on another computer, Go ${version} might be too old for it.`,
+      );
+    }
+  },
+);
+
+test('a compiler that is killed gets no note about the Go version', { skip }, async (t) => {
+  const notes = await gradeWithGo('1.19.8', 'compile: signal: killed');
+
+  t.equal(notes, 'The submission cannot be loaded: compile: signal: killed.');
 });
 
-longTest('a program that does not start may be the fault of any Python', { skip }, async (t) => {
-  const python = (version, error) => notesWith('python3', `Python ${version}`, error);
-  t.match(await python('3.8.20', 'SyntaxError: invalid syntax'), /Python 3\.8\.20/);
-  t.match(await python('3.99.0', 'SyntaxError: invalid syntax'), /Python 3\.99\.0/);
-  t.equal(
-    await python('3.8.20', 'IndentationError: unexpected indent'),
-    'The submission cannot be loaded: IndentationError: unexpected indent.',
-  );
+longTest('a SyntaxError gets a note about the Python version, however new', { skip }, async (t) => {
+  const withOldPython = await gradeWithPython('3.8.20', 'SyntaxError: invalid syntax');
+  const withNewPython = await gradeWithPython('3.99.0', 'SyntaxError: invalid syntax');
+
+  t.match(withOldPython, /Python 3\.8\.20 might be too old/);
+  t.match(withNewPython, /Python 3\.99\.0 might be too old/);
 });
 
-test('a crash is a doubt only if Python may lack something', (t) => {
-  const lacking = [
+longTest('an IndentationError gets no note about the Python version', { skip }, async (t) => {
+  const notes = await gradeWithPython('3.8.20', 'IndentationError: unexpected indent');
+
+  t.equal(notes, 'The submission cannot be loaded: IndentationError: unexpected indent.');
+});
+
+test("a Python exception gets a note if it suggests a missing feature, but not for a student's bug", (t) => {
+  // Each of these is about something that was added to Python after 3.8.
+  const missingFeatures = [
     "NameError: name 'frozendict' is not defined",
     "AttributeError: module 'itertools' has no attribute 'batched'",
     "AttributeError: 'str' object has no attribute 'removeprefix'",
     'TypeError: zip() takes no keyword arguments',
   ];
-  const ordinary = [
+  // Typos and other bugs often raise the same types of exception.
+  const ordinaryBugs = [
     "KeyError: 'term'",
     "AttributeError: 'list' object has no attribute 'add'",
     "AttributeError: 'Node' object has no attribute 'curentTerm'",
@@ -80,10 +115,14 @@ test('a crash is a doubt only if Python may lack something', (t) => {
     "AttributeError: 'NoneType' object has no attribute 'term'",
     "TypeError: '<' not supported between instances of 'int' and 'NoneType'",
   ];
+
+  // A program may crash as it starts, or later, while it handles an event.
   for (const during of ['start', 'step']) {
-    const isDoubt = (says) =>
-      describeOutdatedToolchain('Python 3.99.0', { during, says }) !== undefined;
-    t.deepEqual([...lacking, ...ordinary].filter(isDoubt), lacking);
+    const errorsWithNote = [...missingFeatures, ...ordinaryBugs].filter(
+      (says) => describeOutdatedToolchain('Python 3.99.0', { during, says }) !== undefined,
+    );
+
+    t.deepEqual(errorsWithNote, missingFeatures, `during ${during}`);
   }
   t.end();
 });

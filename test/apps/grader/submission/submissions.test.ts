@@ -1,4 +1,6 @@
-// Which exercise a submission holds, what it can import, and what is said when it holds none.
+// A submission is whatever one student hands in: a file, a folder, or an archive. These tests check
+// which file the grader takes as the exercise, what that file may import, and what the student is
+// told if it can't be graded. The student is Ada, and she hands in chapter 3 (voting).
 
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,36 +18,56 @@ import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-const [terms, voting] = [chapterNamed('02-terms'), chapterNamed('03-voting')];
+const terms = chapterNamed('02-terms');
+const voting = chapterNamed('03-voting');
 const solution = solutionText(voting);
-const asked = { chapters: [voting] };
-const messageOf = (promise) =>
-  promise.then(
-    () => 'no error',
-    ({ message }) => message,
-  );
 
-/** Whether the node starts an election, or else why not. */
-async function outcomeOf(submission) {
+// What is being graded. Without a chapter, the path of the submission decides.
+const votingScope = { chapters: [voting] };
+const noChapterScope = { chapters: [] };
+
+/** The line of the solution that runs when a node starts an election. Tests put their code here. */
+const voteForSelf = 'me.votedFor = me.id;';
+
+/** Opens Ada's files as part of a class's download, in which Zoe has handed in the solution. */
+async function openInClass(adasFiles) {
+  const download = createFolderWith({ ...adasFiles, 'zoe.ts': solution });
+  const { handedIn } = await openClassDownload(download, 'graded');
+  return openSubmissionInFolder('ada', handedIn[0].folder, votingScope);
+}
+
+/**
+ * Loads the node, and lets its election timer run out. Returns its new role, which is 'candidate'
+ * if all is well, or else the message of the error.
+ */
+async function tryElection(submission) {
   try {
     const node = await loadSubmittedNode(submission.exercises.get(voting).submitted);
-    return node.step(node.init('A', ['B', 'C']), { type: 'ElectionTimeout' }).state.role;
-  } catch ({ message }) {
-    return message;
+    const { state } = node.step(node.init('A', ['B', 'C']), { type: 'ElectionTimeout' });
+    return state.role;
+  } catch (error) {
+    return error.message;
   }
 }
 
-/** As the only student of a class, beside a classmate. */
-async function inClass(files) {
-  const { handedIn } = await openClassDownload(
-    createFolderWith({ ...files, 'zoe.ts': solution }),
-    'graded',
-  );
-  return openSubmissionInFolder('ada', handedIn[0].folder, asked);
+const tryElectionInClass = async (adasFiles) => tryElection(await openInClass(adasFiles));
+
+/** What the grader tells the student about how it found the exercise. */
+const notesOf = (submission) => submission.exercises.get(voting).notes;
+
+async function errorMessageOf(promise) {
+  try {
+    await promise;
+    return 'no error';
+  } catch (error) {
+    return error.message;
+  }
 }
 
-test('an exercise is found under any name, in any folder, and in zip files', async (t) => {
-  const names = [
+// Finding the exercise
+
+test('the exercise is found, without a note, under any name, in any folder, and in zip files', async (t) => {
+  const paths = [
     'ada.TS',
     'ada.ts.txt',
     'ada.mts',
@@ -58,237 +80,386 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
     'ada/raft-main/chapters/03-voting/exercise.ts',
     'ada/03-Voting.ts',
   ];
-  const zip = await zipFiles({
+  const zipWithClutter = await zipFiles({
     'hw/exercise.ts': solution,
     '__MACOSX/hw/._exercise.ts': 'x',
     'hw/node_modules/x/exercise.ts': '',
   });
   const cases = [
-    ...names.map((name) => ({ [name]: solution })),
+    ...paths.map((path) => ({ [path]: solution })),
+    // A file in a test folder is no rival, although it mentions a node's functions.
     { 'ada/chapters/03-voting/exercise.ts': solution, 'ada/test/old/exercise.ts': 'init step' },
-    { 'ada.zip': zip },
-    { 'ada/hw3.ZIP': zip },
-    { 'ada.zip': await zipFiles({ 'inner.zip': zip }) },
+    { 'ada.zip': zipWithClutter },
+    { 'ada/hw3.ZIP': zipWithClutter },
+    { 'ada.zip': await zipFiles({ 'inner.zip': zipWithClutter }) },
+    // Little-endian UTF-16 with a byte order mark, and big-endian UTF-16 without one.
     { 'ada.ts': Buffer.from(`\uFEFF${solution}`, 'utf16le') },
     { 'ada.ts': Buffer.from(solution, 'utf16le').swap16() },
+    // UTF-8 with a byte order mark and Windows line endings.
     { 'ada.ts': `\uFEFF${solution.replaceAll('\n', '\r\n')}` },
   ];
+
   for (const files of cases) {
-    const submission = await inClass(files);
-    t.equal(exerciseTextOf(submission, voting), solution, Object.keys(files)[0]);
-    t.deepEqual(submission.exercises.get(voting).notes, []);
+    const submission = await openInClass(files);
+
+    const [label] = Object.keys(files);
+    t.equal(exerciseTextOf(submission, voting), solution, label);
+    t.deepEqual(notesOf(submission), [], label);
   }
 });
 
-test('of two copies, the finished one is graded, and the other is named', async (t) => {
-  const blank = solution.replace('me.votedFor = me.id', "todo('start-election')");
-  const submission = await inClass({ 'ada/exercise.ts': blank, 'ada/exercise (1).ts': solution });
+test('of two copies, the finished one is graded, and a note names the other', async (t) => {
+  const unfinished = solution.replace('me.votedFor = me.id', "todo('start-election')");
+
+  const submission = await openInClass({
+    'ada/exercise.ts': unfinished,
+    'ada/exercise (1).ts': solution,
+  });
+
   t.equal(exerciseTextOf(submission, voting), solution);
-  t.match(submission.exercises.get(voting).notes[0], /chose exercise \(1\)\.ts over exercise\.ts/);
+  t.match(notesOf(submission)[0], /chose exercise \(1\)\.ts over exercise\.ts/);
 });
 
-test('a path says of which chapter it is, and a folder counts for all', async (t) => {
-  const home = createFolderWith({
+test('if no chapter is given, the path decides which chapters are graded', async (t) => {
+  const project = createFolderWith({
     '03-voting/exercise.ts': solution,
     '02-terms.ts': '',
     'mine.ts': '',
   });
-  const seen = async (path) => {
-    const { chapters, exercises } = await openSubmissionAtPath(join(home, path), { chapters: [] });
-    return [chapters.length, ...[...exercises.keys()].map(({ name }) => name)];
+  /** Returns the number of graded chapters, and then the name of each that has an exercise. */
+  const listChapters = async (path) => {
+    const { chapters, exercises } = await openSubmissionAtPath(join(project, path), noChapterScope);
+    const namesWithExercise = [...exercises.keys()].map(({ name }) => name);
+    return [chapters.length, ...namesWithExercise];
   };
-  t.deepEqual(await seen('03-voting/exercise.ts'), [1, '03-voting']);
-  t.deepEqual(await seen('03-voting'), [1, '03-voting']);
-  t.deepEqual(await seen('.'), [13, '02-terms', '03-voting']);
-  t.match(await messageOf(seen('mine.ts')), /can't tell which chapter the file .*mine\.ts is for/);
+
+  t.deepEqual(await listChapters('03-voting/exercise.ts'), [1, '03-voting']);
+  t.deepEqual(await listChapters('03-voting'), [1, '03-voting']);
+
+  // A folder that names no chapter is graded for all 13, but such a file is refused.
+  t.deepEqual(await listChapters('.'), [13, '02-terms', '03-voting']);
+  // "The grader can't tell which chapter the file mine.ts is for."
+  t.match(
+    await errorMessageOf(listChapters('mine.ts')),
+    /can't tell which chapter the file .*mine\.ts is for/,
+  );
 });
 
+test('a folder named test or dist is searched if it holds the whole project', async (t) => {
+  // Like a stage of the capstone, a task with `standsIn` takes a whole Raft instead of an exercise.
+  const capstoneStage = { ...voting, standsIn: voting };
+  const capstoneScope = { chapters: [capstoneStage], isCapstone: true };
+
+  for (const topFolder of ['test', 'dist']) {
+    const zip = await zipFiles({
+      'notes.txt': 'Hello',
+      [`${topFolder}/chapters/03-voting/exercise.ts`]: solution,
+      [`${topFolder}/capstone/raft.ts`]: solution,
+      // Next to the work, a folder of tests is skipped, so this is no exercise for chapter 2.
+      [`${topFolder}/suites/02-terms.ts`]: solution,
+    });
+    const path = join(createFolderWith({ 'ada.zip': zip }), 'ada.zip');
+
+    const forChapters = await openSubmissionAtPath(path, noChapterScope);
+    const forCapstone = await openSubmissionAtPath(path, capstoneScope);
+
+    t.deepEqual([...forChapters.exercises.keys()], [voting], topFolder);
+    t.equal(exerciseTextOf(forCapstone, capstoneStage), solution, topFolder);
+  }
+});
+
+const fencedSolution = `\`\`\`ts\n${solution}\`\`\`\n`;
+
+test('code in a Markdown code block is graded, and keeps its line numbers', async (t) => {
+  const withBlockInComment = `/*\n\`\`\`sh\nnpm test\n\`\`\`\n*/\n${solution}`;
+  // Each line before the code becomes a blank line.
+  const cases = [
+    { label: 'only the block', text: fencedSolution, code: `\n${solution}` },
+    {
+      label: 'prose around the block',
+      text: `Here is my \`exercise.ts\`:\n\n${fencedSolution}\nThanks!`,
+      code: `\n\n\n${solution}`,
+    },
+    { label: 'only a closing fence', text: `${solution}\n\`\`\``, code: solution },
+    { label: 'a block in a comment stays', text: withBlockInComment, code: withBlockInComment },
+  ];
+
+  for (const { label, text, code } of cases) {
+    const submission = await openInClass({ 'ada.ts': text });
+
+    t.equal(exerciseTextOf(submission, voting), code, label);
+  }
+});
+
+// What an exercise may import
+
 longTest(
-  'a file of an earlier chapter that has moved is still ours under its old path',
+  "an import of chapter 2's hints.ts by its old path gets our file, not the student's copy",
   async (t) => {
-    for (const path of ['../02-terms/hints.ts', 'raft-notebook/chapters/02-terms/hints.ts']) {
-      const submission = await inClass({
-        'ada/chapters/03-voting/exercise.ts': `import { hints } from '${path}';\nhints.valueOf();\n${solution}`,
+    // Our file is at 02-terms/teaching/hints.ts, but a student's project may have the older layout.
+    for (const oldPath of ['../02-terms/hints.ts', 'raft-notebook/chapters/02-terms/hints.ts']) {
+      const files = {
+        'ada/chapters/03-voting/exercise.ts': `import { hints } from '${oldPath}';\nhints.valueOf();\n${solution}`,
         'ada/chapters/02-terms/hints.ts': "throw new Error('a copy of the notebook');",
-      });
-      t.equal(await outcomeOf(submission), 'candidate', path);
+      };
+
+      t.equal(await tryElectionInClass(files), 'candidate', oldPath);
     }
   },
 );
 
-longTest('imports with any ending, and debugging code, change nothing', async (t) => {
-  const debugging = (code, imports = '') =>
-    imports + solution.replace('me.votedFor = me.id;', `$& ${code}`);
-  for (const text of [
-    solution.replaceAll(".ts';", ".js';"),
-    solution.replaceAll(".ts';", "';"),
-    debugging('assert(me.id); assert.deepEqual([1], [1]);', "import assert from 'node:assert';\n"),
-    debugging('console.log(inspect(me, { depth: 3 }));', "import { inspect } from 'util';\n"),
-    debugging(
-      'console.assert(true); console.table(me); if (process.env.DEBUG) process.stderr.write("x");',
-    ),
-  ]) {
-    const submission = await inClass({ 'ada.ts': text });
-    t.equal(await outcomeOf(submission), 'candidate');
-    t.deepEqual(await typeCheck(submission.exercises.get(voting).submitted), []);
-  }
-  const commonJs =
-    'module.exports = { voting: { init: () => ({}), step: () => ({ state: { role: "candidate" } }) } };';
-  t.equal(await outcomeOf(await inClass({ 'ada.cjs': commonJs })), 'candidate');
-});
-
-longTest('what a node must not do is refused with what to write instead', async (t) => {
-  const doing = (code) => solution.replace('me.votedFor = me.id;', code);
-  for (const [text, says] of [
-    [doing('console.log(Date.now());'), /Date cannot be used: .* restart a timer/],
-    [
-      doing('me.votedFor = new Set();'),
-      /in the state's field votedFor, but got a Set; use an array/,
-    ],
-    [
-      doing('me.votedFor = new Map();'),
-      /in the state's field votedFor, but got a Map; use an object/,
-    ],
-    [
-      doing('me.votedFor = new (class Vote {})();'),
-      /in the state's field votedFor, but got a .*instead of a class/,
-    ],
-    ['export class Raft { init() {} step() {} }', /export default new Raft\(\)/],
-    [`const text = '${'x'.repeat(150_000)}'`, /is too long: the limit is 100,000 characters/],
-    ['{\\rtf1 export', /save the code as plain text/],
-  ]) {
-    t.match(await outcomeOf(await inClass({ 'ada.ts': text })), says);
-  }
-});
-
 longTest(
-  "helpers and the student's own earlier chapter mean the same at home and in a class",
+  'an exercise with other import endings or debugging code runs, and has no type errors',
   async (t) => {
-    const exercise = `import { role } from './Util';\n${solution}`
-      .replaceAll('02-terms/terms.ts', '02-terms/exercise.ts')
-      .replace('me.votedFor = me.id;', 'me.role = role + chapter2.mark;');
-    const own = `${solutionText(terms)}\nexport const mark = '!';`;
-    const helper = "export { role } from '../../shared.ts';";
-    const project = {
-      'ada/chapters/03-voting/exercise.ts': exercise,
-      'ada/chapters/03-voting/util.ts': helper,
-      'ada/chapters/02-terms/exercise.ts': own,
-      'ada/shared.ts': "export const role = 'own';",
+    const addDebugging = (code, imports = '') =>
+      imports + solution.replace(voteForSelf, `${voteForSelf} ${code}`);
+    const cases = {
+      'imports that end in .js': solution.replaceAll(".ts';", ".js';"),
+      'imports without an ending': solution.replaceAll(".ts';", "';"),
+      'node:assert': addDebugging(
+        'assert(me.id); assert.deepEqual([1], [1]);',
+        "import assert from 'node:assert';\n",
+      ),
+      'util.inspect': addDebugging(
+        'console.log(inspect(me, { depth: 3 }));',
+        "import { inspect } from 'util';\n",
+      ),
+      'console and process': addDebugging(
+        'console.assert(true); console.table(me); if (process.env.DEBUG) process.stderr.write("x");',
+      ),
     };
-    const home = createFolderWith(project);
-    for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada'])
-      t.equal(await outcomeOf(await openSubmissionAtPath(join(home, path), asked)), 'own!', path);
-    t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipFiles(project) })), 'own!');
-    const canvas = {
-      'ada_1_10_exercise-2.ts': exercise,
-      'ada_1_11_util-2.ts': "export const role = 'own';",
-      'ada_1_12_02-terms.ts': own,
-    };
-    t.equal(await outcomeOf(await inClass(canvas)), 'own!');
-    const { 'ada_1_11_util-2.ts': util, ...others } = canvas;
-    const ninth = { ...others, 'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts': util };
-    t.equal(await outcomeOf(await inClass(ninth)), 'own!');
-    t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipFiles(project) })), 'own!');
-    const alone = await inClass({
-      'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
-    });
-    t.equal(await outcomeOf(alone), 'candidate');
-    t.match(alone.exercises.get(voting).notes[0], /was not submitted/);
+
+    for (const [label, text] of Object.entries(cases)) {
+      const submission = await openInClass({ 'ada.ts': text });
+
+      t.equal(await tryElection(submission), 'candidate', label);
+      t.deepEqual(await typeCheck(submission.exercises.get(voting).submitted), [], label);
+    }
   },
 );
 
-test('an import in a comment is no import', async (t) => {
-  const { exercises } = await inClass({
-    'ada.ts': `// import { terms } from '../02-terms/exercise.ts';\n${solution}`,
-  });
-  t.deepEqual(exercises.get(voting).notes, []);
+longTest('a node in a CommonJS module runs', async (t) => {
+  const commonJs =
+    'module.exports = { voting: { init: () => ({}), step: () => ({ state: { role: "candidate" } }) } };';
+
+  t.equal(await tryElectionInClass({ 'ada.cjs': commonJs }), 'candidate');
 });
 
-test("a submission gets neither a classmate's file, nor our solution", async (t) => {
-  const from = (path) => `export { voting } from '${path}';`;
-  t.match(
-    await outcomeOf(await inClass({ 'ada.ts': from('./zoe.ts') })),
-    /no file '.\/zoe.ts' in this submission/,
-  );
-  t.match(await outcomeOf(await inClass({ 'ada/exercise.ts': from('../zoe.ts') })), /no file/);
-  const clone = {
-    'ada/exercise.ts': from('./voting.ts'),
+/** Makes the solution import the student's exercise of chapter 2, instead of our solution of it. */
+const importOwnChapter2 = (text) => text.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts');
+
+// In an election, this exercise sets its role to 'own' from Ada's helper, plus '!' from her
+// chapter 2. So the role 'own!' proves that both of her files were loaded. It imports util.ts with
+// a capital U, which works on macOS and Windows.
+const exerciseWithImports = importOwnChapter2(
+  `import { role } from './Util';\n${solution}`,
+).replace(voteForSelf, 'me.role = role + chapter2.mark;');
+const ownHelper = "export const role = 'own';";
+const ownChapter2 = `${solutionText(terms)}\nexport const mark = '!';`;
+
+const projectWithImports = {
+  'ada/chapters/03-voting/exercise.ts': exerciseWithImports,
+  'ada/chapters/03-voting/util.ts': "export { role } from '../../shared.ts';",
+  'ada/chapters/02-terms/exercise.ts': ownChapter2,
+  'ada/shared.ts': ownHelper,
+};
+
+longTest(
+  "the student's helpers and earlier chapter are loaded, whichever part of the project is named",
+  async (t) => {
+    const folder = createFolderWith(projectWithImports);
+
+    for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada']) {
+      const submission = await openSubmissionAtPath(join(folder, path), votingScope);
+
+      t.equal(await tryElection(submission), 'own!', path);
+    }
+  },
+);
+
+longTest("the student's helpers and earlier chapter are loaded from a zip file", async (t) => {
+  const zip = await zipFiles(projectWithImports);
+
+  t.equal(await tryElectionInClass({ 'ada.zip': zip }), 'own!');
+  t.equal(await tryElectionInClass({ 'ada.tar.gz': zip }), 'own!', 'even if it is misnamed');
+});
+
+longTest(
+  "the student's helpers and earlier chapter are loaded although Canvas renamed them",
+  async (t) => {
+    // Canvas puts the student and two IDs before each name. After the name of a file that was
+    // uploaded again, it adds a number or a UUID.
+    const helperNames = [
+      'ada_1_11_util-2.ts',
+      'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts',
+    ];
+
+    for (const helperName of helperNames) {
+      const files = {
+        'ada_1_10_exercise-2.ts': exerciseWithImports,
+        [helperName]: ownHelper,
+        'ada_1_12_02-terms.ts': ownChapter2,
+      };
+
+      t.equal(await tryElectionInClass(files), 'own!', helperName);
+    }
+  },
+);
+
+longTest(
+  'if an imported earlier exercise is missing, our solution replaces it, with a note',
+  async (t) => {
+    const submission = await openInClass({ 'ada.ts': importOwnChapter2(solution) });
+
+    t.equal(await tryElection(submission), 'candidate');
+    t.match(notesOf(submission)[0], /imports 02-terms\/exercise\.ts, which was not submitted/);
+  },
+);
+
+test('a commented-out import of an earlier exercise gets no note that it is missing', async (t) => {
+  const text = `// import { terms } from '../02-terms/exercise.ts';\n${solution}`;
+
+  const submission = await openInClass({ 'ada.ts': text });
+
+  t.deepEqual(notesOf(submission), []);
+});
+
+/** An exercise that only passes on the node from another file. */
+const reexportFrom = (path) => `export { voting } from '${path}';`;
+
+test("an exercise can't import a classmate's file", async (t) => {
+  const fromSameFolder = await tryElectionInClass({ 'ada.ts': reexportFrom('./zoe.ts') });
+  const fromSubfolder = await tryElectionInClass({ 'ada/exercise.ts': reexportFrom('../zoe.ts') });
+
+  t.match(fromSameFolder, /no file '.\/zoe.ts' in this submission/);
+  t.match(fromSubfolder, /no file '\.\.\/zoe\.ts' in this submission/);
+});
+
+test("an exercise can't import our solution from a copy of the chapter's folder", async (t) => {
+  const copyOfChapter = {
+    'ada/exercise.ts': reexportFrom('./voting.ts'),
     'ada/voting.ts': solution,
     'ada/teaching/chapter.ts': '',
   };
-  t.match(await outcomeOf(await inClass(clone)), /voting.ts cannot be imported/);
-  const home = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
-  symlinkSync(join(home, 'zoe.ts'), join(home, 'ada/exercise.ts'));
-  t.match(await messageOf(openSubmissionAtPath(join(home, 'ada'), asked)), /exercise.ts is a link/);
+
+  t.match(await tryElectionInClass(copyOfChapter), /voting.ts cannot be imported/);
 });
 
-test('what cannot be graded is refused with its cause', async (t) => {
-  let nested = await zipFiles({ 'exercise.ts': solution });
-  const whole = nested;
-  for (let depth = 0; depth < 3; depth++) nested = await zipFiles({ 'again.zip': nested });
-  /** A zip file whose directory claims another number. */
-  const claiming = (signature, offset, bytes, value) => {
-    const copy = Buffer.from(whole);
-    copy.writeUIntLE(value, copy.lastIndexOf(signature) + offset, bytes);
-    return copy;
-  };
-  for (const [files, says] of [
-    [{ 'ada.pdf': '' }, /No exercise was found in ada\. Expected exercise\.ts, .* found ada\.pdf/],
-    [
-      { 'ada.rar': '' },
-      /ada\.rar cannot be opened, because the grader doesn't support its format\. Archives must be zip or tar\.gz/,
-    ],
-    [{ 'ada.zip': whole.subarray(0, 100) }, /ada\.zip cannot be unzipped/],
-    [{ 'ada.zip': nested }, /nested more than 3 levels deep/],
-    [{ 'ada.zip': claiming('PK\x01\x02', 24, 4, 4e9) }, /unpacks to more than 500 MB/],
-    [{ 'ada.zip': claiming('PK\x05\x06', 10, 2, 40_000) }, /exceeds the limit of 30,000 files/],
-    [
-      { 'ada.zip': await zipFiles({ [`${'a/'.repeat(40)}exercise.ts`]: '' }) },
-      /nested more than 30 levels deep/,
-    ],
-  ]) {
-    t.match(await messageOf(inClass(files)), says);
-  }
-  t.match(
-    await outcomeOf(await inClass({ 'ada.zip': claiming('PK\x01\x02', 24, 4, 10) })),
-    /too many bytes/,
-  );
-  t.match(
-    await outcomeOf(await inClass({ 'ada.zip': claiming('PK\x01\x02', 16, 4, 1) })),
-    /corrupted/,
-  );
+test("an exercise that is a symbolic link to a classmate's file is refused", async (t) => {
+  const folder = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
+  symlinkSync(join(folder, 'zoe.ts'), join(folder, 'ada/exercise.ts'));
+
+  const message = await errorMessageOf(openSubmissionAtPath(join(folder, 'ada'), votingScope));
+
+  t.match(message, /exercise.ts is a link/);
 });
 
-test('a top folder may be called test or dist, but one beside the work is skipped', async (t) => {
-  for (const top of ['test', 'dist']) {
-    const zip = await zipFiles({
-      'notes.txt': 'Hello',
-      [`${top}/chapters/03-voting/exercise.ts`]: solution,
-      [`${top}/capstone/raft.ts`]: solution,
-      [`${top}/suites/02-terms.ts`]: solution,
-    });
-    const path = join(createFolderWith({ 'ada.zip': zip }), 'ada.zip');
-    t.deepEqual(
-      [...(await openSubmissionAtPath(path, { chapters: [] })).exercises.keys()],
-      [voting],
-    );
-    const whole = { chapters: [{ ...voting, standsIn: voting }], isCapstone: true };
-    t.equal(exerciseTextOf(await openSubmissionAtPath(path, whole), whole.chapters[0]), solution);
+// What can't be graded
+
+longTest("code that can't run as a node gets an error that says what to change", async (t) => {
+  const replaceVote = (code) => solution.replace(voteForSelf, code);
+  const cases = [
+    {
+      text: replaceVote('console.log(Date.now());'),
+      // "Date cannot be used: a node has no clock. To wait for something, restart a timer instead"
+      error: /Date cannot be used: .* restart a timer/,
+    },
+    {
+      text: replaceVote('me.votedFor = new Set();'),
+      error: /in the state's field votedFor, but got a Set; use an array/,
+    },
+    {
+      text: replaceVote('me.votedFor = new Map();'),
+      error: /in the state's field votedFor, but got a Map; use an object/,
+    },
+    {
+      text: replaceVote('me.votedFor = new (class Vote {})();'),
+      // The message ends with "use an object literal, { … }, instead of a class".
+      error: /in the state's field votedFor, but got a .*instead of a class/,
+    },
+    { text: 'export class Raft { init() {} step() {} }', error: /export default new Raft\(\)/ },
+    {
+      text: `const text = '${'x'.repeat(150_000)}'`,
+      error: /is too long: the limit is 100,000 characters/,
+    },
+    // This is how a document in Rich Text Format begins.
+    { text: '{\\rtf1 export', error: /save the code as plain text/ },
+  ];
+
+  for (const { text, error } of cases) {
+    t.match(await tryElectionInClass({ 'ada.ts': text }), error);
   }
 });
 
-test('code in a Markdown fence is graded, with its lines where they were', async (t) => {
-  const fenced = `\`\`\`ts\n${solution}\`\`\`\n`;
-  const inComment = `/*\n\`\`\`sh\nnpm test\n\`\`\`\n*/\n${solution}`;
-  for (const [text, code] of [
-    [fenced, `\n${solution}`],
-    [`Here is my \`exercise.ts\`:\n\n${fenced}\nThanks!`, `\n\n\n${solution}`],
-    [`${solution}\n\`\`\``, solution],
-    [inComment, inComment],
-  ])
-    t.equal(exerciseTextOf(await inClass({ 'ada.ts': text }), voting), code);
+test('a file with two Markdown code blocks is refused', async (t) => {
+  const message = await tryElectionInClass({ 'ada.ts': fencedSolution + fencedSolution });
+
+  t.match(message, /several Markdown code blocks/);
+});
+
+/** Numbers in a zip file's directory. Each is at an offset from the signature of its record. */
+const zipFields = {
+  checksum: { signature: 'PK\x01\x02', offset: 16, bytes: 4 },
+  unpackedSize: { signature: 'PK\x01\x02', offset: 24, bytes: 4 },
+  fileCount: { signature: 'PK\x05\x06', offset: 10, bytes: 2 },
+};
+
+/** Returns a copy of a zip file, in which one of `zipFields` has a false value. */
+function falsifyZip(zip, { signature, offset, bytes }, value) {
+  const copy = Buffer.from(zip);
+  copy.writeUIntLE(value, copy.lastIndexOf(signature) + offset, bytes);
+  return copy;
+}
+
+test("a submission that can't be opened is refused with the reason", async (t) => {
+  const zip = await zipFiles({ 'exercise.ts': solution });
+  let fourNestedZips = zip;
+  for (let wrappers = 0; wrappers < 3; wrappers++) {
+    fourNestedZips = await zipFiles({ 'again.zip': fourNestedZips });
+  }
+  const cases = [
+    {
+      files: { 'ada.pdf': '' },
+      // "… Expected exercise.ts, 03-voting/exercise.ts, or 03-voting.ts, but found ada.pdf."
+      error: /No exercise was found in ada\. Expected exercise\.ts, .* found ada\.pdf/,
+    },
+    {
+      files: { 'ada.rar': '' },
+      error:
+        /ada\.rar cannot be opened, because the grader doesn't support its format\. Archives must be zip or tar\.gz/,
+    },
+    { files: { 'ada.zip': zip.subarray(0, 100) }, error: /ada\.zip cannot be unzipped/ },
+    { files: { 'ada.zip': fourNestedZips }, error: /nested more than 3 levels deep/ },
+    {
+      files: { 'ada.zip': falsifyZip(zip, zipFields.unpackedSize, 4e9) },
+      error: /unpacks to more than 500 MB/,
+    },
+    {
+      files: { 'ada.zip': falsifyZip(zip, zipFields.fileCount, 40_000) },
+      error: /exceeds the limit of 30,000 files/,
+    },
+    {
+      files: { 'ada.zip': await zipFiles({ [`${'a/'.repeat(40)}exercise.ts`]: '' }) },
+      error: /nested more than 30 levels deep/,
+    },
+  ];
+
+  for (const { files, error } of cases) {
+    t.match(await errorMessageOf(openInClass(files)), error);
+  }
+});
+
+test('an exercise fails to load if its zip file understates its size, or has a wrong checksum', async (t) => {
+  const zip = await zipFiles({ 'exercise.ts': solution });
+  const withWrongSize = falsifyZip(zip, zipFields.unpackedSize, 10);
+  const withWrongChecksum = falsifyZip(zip, zipFields.checksum, 1);
+
   t.match(
-    await outcomeOf(await inClass({ 'ada.ts': fenced + fenced })),
-    /several Markdown code blocks/,
+    await tryElectionInClass({ 'ada.zip': withWrongSize }),
+    /cannot be unzipped: too many bytes/,
+  );
+  t.match(
+    await tryElectionInClass({ 'ada.zip': withWrongChecksum }),
+    /exercise\.ts is corrupted inside the zip file/,
   );
 });

@@ -1,4 +1,5 @@
-// Python and other programs are found under the names that they have on Windows. Scripts stand in for them.
+// Tests how the grader finds Python and other programs on Windows. The tests run on other systems:
+// they pass 'win32' as the platform, and put shell scripts on the PATH in place of the programs.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,33 +13,52 @@ import {
 
 const skip = process.platform === 'win32';
 
-/** Until the test ends, these are the only programs. */
-function install(t, programs: Record<string, string>) {
-  const [folder, { PATH }] = [mkdtempSync(join(tmpdir(), 'raft-installed-')), process.env];
-  for (const [name, code] of Object.entries(programs))
+/** Makes these shell scripts, by name, the only programs on the PATH until the test ends. */
+function installOnly(t, scripts: Record<string, string>) {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-installed-'));
+  for (const [name, code] of Object.entries(scripts)) {
     writeFileSync(join(folder, name), `#!/bin/sh\n${code}`, { mode: 0o755 });
+  }
+
+  const originalPath = process.env.PATH;
   process.env.PATH = folder;
   t.teardown(() => {
-    process.env.PATH = PATH;
+    process.env.PATH = originalPath;
     rmSync(folder, { recursive: true });
   });
 }
 
-test('a python that only points to the store is passed over', { skip }, (t) => {
-  const store = 'echo Python was not found >&2; exit 49';
-  install(t, { python: store, python3: store, py: `printf '/Program Files/python.exe\\r\\n'` });
-  t.equal(findPythonCommand(pythonCommandNames('win32')), "'/Program Files/python.exe'");
+test('`py` is used if `python` and `python3` only point to the Windows store', { skip }, (t) => {
+  // Windows comes with such placeholders. A real Python answers our probe with its own path.
+  const placeholder = 'echo Python was not found >&2; exit 49';
+  const realPython = `printf '/Program Files/python.exe\\r\\n'`;
+  installOnly(t, { python: placeholder, python3: placeholder, py: realPython });
+
+  const command = findPythonCommand(pythonCommandNames('win32'));
+
+  t.equal(command, "'/Program Files/python.exe'", 'the path is quoted for a shell');
   t.false(isCommandInstalled('python3', 'win32'));
   t.true(isCommandInstalled('py', 'win32'));
   t.end();
 });
 
-test('on Windows, a program is found by its ending, without a shell', { skip }, (t) => {
-  install(t, { 'go.exe': '', 'npx.cmd': '', cargo: '' });
-  const names = ['go', 'npx', 'cargo', 'cc', 'cd', 'raft.exe'];
-  t.deepEqual(
-    names.filter((name) => isCommandInstalled(name, 'win32')),
-    ['go', 'npx', 'cd', 'raft.exe'],
-  );
-  t.end();
-});
+test(
+  'on Windows, a command is installed if the PATH has it with an ending like .exe',
+  { skip },
+  (t) => {
+    installOnly(t, { 'go.exe': '', 'npx.cmd': '', cargo: '' });
+    const commands = [
+      'go',
+      'npx',
+      'cargo', // Its file has no ending, so Windows can't run it.
+      'cc', // It has no file.
+      'cd', // It needs no file, because it is built into the shell.
+      'raft.exe', // It may be a file of the submission, so we assume that it exists.
+    ];
+
+    const installed = commands.filter((name) => isCommandInstalled(name, 'win32'));
+
+    t.deepEqual(installed, ['go', 'npx', 'cd', 'raft.exe']);
+    t.end();
+  },
+);

@@ -1,4 +1,6 @@
-// An exercise is recognized in any other chapter, and work on the graded chapter is never taken for another's.
+// A student may hand in the exercise of one chapter for another. The grader recognizes such a file
+// by the names of the Raft node and the rules that it declares. It must never say that about a file
+// with work on the chapter that is being graded.
 
 import test from 'tape';
 import { findOtherChapter } from '../../../../apps/grader/submission/wrong-chapter.ts';
@@ -8,33 +10,45 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
 
-const found = (graded, text) => findOtherChapter(assignmentNamed(graded), text)?.name;
-const terms = readPackageFile('chapters/02-terms/exercise.ts');
+/** The name of the chapter to which the text belongs instead of the graded one, if any. */
+const findOtherChapterName = (gradedName, text) =>
+  findOtherChapter(assignmentNamed(gradedName), text)?.name;
 
-longTest('each exercise is recognized in every chapter but its own', (t) => {
+const termsExercise = readPackageFile('chapters/02-terms/exercise.ts');
+
+longTest('each exercise is recognized when it is handed in for any other chapter', (t) => {
   for (const chapter of gradedChapters) {
-    const text = readPackageFile(exerciseFile(chapter));
-    t.deepEqual(
-      gradedChapters.map(({ name }) => found(name, text)),
-      gradedChapters.map((graded) => (graded === chapter ? undefined : chapter.name)),
-      chapter.name,
+    const exercise = readPackageFile(exerciseFile(chapter));
+
+    const found = gradedChapters.map((graded) => findOtherChapterName(graded.name, exercise));
+
+    const expected = gradedChapters.map((graded) =>
+      graded === chapter ? undefined : chapter.name,
     );
+    t.deepEqual(found, expected, chapter.name);
   }
   t.end();
 });
 
-test('the name of a node alone does not make it belong to another chapter', (t) => {
-  const renamed = readPackageFile('chapters/03-voting/exercise.ts').replace(
-    'const voting',
-    'const terms',
-  );
-  const extended = `${terms}\nconst grantVote = rule({});`;
-  for (const text of [renamed, extended, 'export const terms = { init, step };'])
-    t.equal(found('03-voting', text), undefined);
+test("a file is not taken for chapter 2's just because its node is named `terms`", (t) => {
+  // Chapter 2 calls its node `terms`. Chapter 3 has the node `voting`, and a rule `grantVote`.
+  const votingExercise = readPackageFile('chapters/03-voting/exercise.ts');
+  const cases = {
+    "chapter 3's exercise with its node renamed": votingExercise.replace(
+      'const voting',
+      'const terms',
+    ),
+    "chapter 2's exercise with a rule of chapter 3": `${termsExercise}\nconst grantVote = rule({});`,
+    'a node without any rules': 'export const terms = { init, step };',
+  };
+
+  for (const [label, text] of Object.entries(cases)) {
+    t.equal(findOtherChapterName('03-voting', text), undefined, label);
+  }
   t.end();
 });
 
-test('by features, any exercise may be graded', (t) => {
-  t.equal(found('figure-2', terms), undefined);
+test('no exercise is the wrong one for a set of features, such as figure-2', (t) => {
+  t.equal(findOtherChapterName('figure-2', termsExercise), undefined);
   t.end();
 });

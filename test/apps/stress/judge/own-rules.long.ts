@@ -1,4 +1,6 @@
-// The judge of messages never accuses the rules of our own chapters, with their pre-votes, snapshots in chunks, and crashes.
+// The judge of `stress` must never accuse a correct Raft. Here it reads the messages of our own
+// chapters' nodes, which run in our simulator with faults. Between them, these chapters have
+// crashes, pre-votes, and snapshots that are sent in chunks.
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
@@ -8,42 +10,66 @@ import type { Mail } from './script.ts';
 import { Script } from './script.ts';
 import { isLong } from '../../../tiers.ts';
 
-function watched(chapter: string, seed: number) {
-  const nodes = ['A', 'B', 'C', 'D', 'E'].slice(0, 3 + (seed % 3));
-  const [run, script] = [new Run(chapterNamed(chapter).node, { nodes, seed }), new Script(nodes)];
-  const mails = new Map<number, Mail>();
+const faults = {
+  drop: 0.1,
+  duplicate: 0.1,
+  partitionEveryMs: 600,
+  requestEveryMs: 40,
+  crashEveryMs: 1500,
+  crashWithin: 0.002,
+  restartEveryMs: 300,
+};
+
+/** Passes each future step of a simulated run to the script, as events of a `stress` recording. */
+function recordSteps(run: Run, script: Script) {
+  const mailById = new Map<number, Mail>();
+
   run.listen(({ act, envelope, copy, node = '', sent = [], lost }) => {
-    const mail = mails.get(envelope?.id ?? -1);
+    // `envelope` is the message that the step acts on, if any.
+    const mail = mailById.get(envelope?.id ?? -1);
     if (mail && copy) {
       script.see({ type: 'copy', sent: mail.line });
-      mails.set(copy.id, mail);
-    } else if (mail && act.type === 'deliver') script.deliver(mail);
-    for (const { id, message } of sent)
-      mails.set(id, script.send(message.from, message.to, JSON.parse(JSON.stringify(message))));
-    if (lost || act.type === 'crash')
-      script.see({ type: 'kill', node: act.type === 'crash' ? act.node : node });
+      mailById.set(copy.id, mail);
+    } else if (mail && act.type === 'deliver') {
+      script.deliver(mail);
+    }
+
+    for (const { id, message } of sent) {
+      const body = JSON.parse(JSON.stringify(message));
+      mailById.set(id, script.send(message.from, message.to, body));
+    }
+
+    // A step has a `lost` state if its node crashed in the middle of it.
+    if (act.type === 'crash') script.see({ type: 'kill', node: act.node });
+    else if (lost) script.see({ type: 'kill', node });
   });
-  const crashes = { crashEveryMs: 1500, crashWithin: 0.002, restartEveryMs: 300 };
-  run.runFor(15_000, {
-    drop: 0.1,
-    duplicate: 0.1,
-    partitionEveryMs: 600,
-    requestEveryMs: 40,
-    ...crashes,
-  });
+}
+
+/** Simulates three to five nodes for 15 seconds, and returns the judge that has watched them. */
+function judgeSimulatedRun(chapter: string, seed: number) {
+  const nodes = ['A', 'B', 'C', 'D', 'E'].slice(0, 3 + (seed % 3));
+  const run = new Run(chapterNamed(chapter).node, { nodes, seed });
+  const script = new Script(nodes);
+
+  recordSteps(run, script);
+  run.runFor(15_000, faults);
   return script.judge;
 }
 
-test('the messages of our own rules break no rule, and all rules are on', (t) => {
-  const seeds = Number(process.env.SEEDS ?? (isLong ? 6 : 1));
-  for (const chapter of ['08-persistence', '10-snapshots', '13-database'])
-    for (let seed = 1; seed <= seeds; seed++) {
-      const { finding, messageCoverage: vocabulary, elections } = watched(chapter, seed);
-      const off = Object.values(stressChecks).flatMap((rule) =>
-        vocabulary.listMissingFeatures(rule),
+test('the judge can check every rule on our own nodes, and finds none broken', (t) => {
+  const seedCount = Number(process.env.SEEDS ?? (isLong ? 6 : 1));
+
+  for (const chapter of ['08-persistence', '10-snapshots', '13-database']) {
+    for (let seed = 1; seed <= seedCount; seed++) {
+      const { finding, messageCoverage, elections } = judgeSimulatedRun(chapter, seed);
+
+      // The judge skips a rule if no message has shown a field that the rule needs.
+      const missingFields = Object.values(stressChecks).flatMap((check) =>
+        messageCoverage.listMissingFeatures(check),
       );
-      t.deepEqual([finding?.says, off], [undefined, []], `${chapter}, seed ${seed}`);
-      t.ok(elections.leaders.size > 1, 'with several leaders');
+      t.deepEqual([finding?.says, missingFields], [undefined, []], `${chapter}, seed ${seed}`);
+      t.ok(elections.leaders.size > 1, 'the faults cause more than one successful election');
     }
+  }
   t.end();
 });
