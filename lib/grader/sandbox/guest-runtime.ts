@@ -161,7 +161,8 @@ function assertPlain(value: unknown, where: string, depth = 0): void {
   const prototype: unknown = Object.getPrototypeOf(value);
   if (depth > 20) refuse('value that is nested too deeply', 'check for a circular reference');
   if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
-    refuse(value.constructor.name);
+    // Minifying can leave a class without its name.
+    refuse(value.constructor.name || 'class instance');
   }
   for (const inner of Object.values(value)) assertPlain(inner, where, depth + 1);
 }

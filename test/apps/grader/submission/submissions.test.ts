@@ -375,7 +375,7 @@ longTest("code that can't run as a node gets an error that says what to change",
     {
       text: replaceVote('me.votedFor = new (class Vote {})();'),
       // The message ends with "use an object literal, { … }, instead of a class".
-      error: /in the state's field votedFor, but got a .*instead of a class/,
+      error: /in the state's field votedFor, but got a class instance; .* instead of a class/,
     },
     { text: 'export class Raft { init() {} step() {} }', error: /export default new Raft\(\)/ },
     {
