@@ -1,7 +1,9 @@
-// A student experiments in a checkout, and types the commands that we suggest.
+// A student may edit our own rules (the reference solution) in a checkout, to see what happens.
+// Commands must then use the edited rules, and blame failures on the edit rather than on a crash of
+// ours. The tests run real commands in one copy of the checkout, and each undoes its edits to ours.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
@@ -13,126 +15,210 @@ import { runInPseudoTerminal } from '../pseudo-terminal.ts';
 import { chapterNamed } from '../support.ts';
 import { copyCheckout } from '../tools/checkout.ts';
 
-const copy = mkdtempSync(join(tmpdir(), 'raft-edits-'));
-test.onFinish(() => rmSync(copy, { recursive: true, force: true }));
-copyCheckout(copy);
+const checkout = mkdtempSync(join(tmpdir(), 'raft-edits-'));
+test.onFinish(() => rmSync(checkout, { recursive: true, force: true }));
+copyCheckout(checkout);
 
-const [rules, exercise] = ['voting', 'exercise'].map((name) => `chapters/03-voting/${name}.ts`);
-const vote = 'me.votedFor = request.from;';
-const save = (file, text) => writeFileSync(join(copy, file), text);
-const type = (command) =>
-  spawnSync(command, { cwd: copy, env: envOutsideNpm, shell: true, encoding: 'utf8' });
+/** Our exit codes for a mistake of the user's, and for a problem with the installation. */
+const userMistake = 2;
+const brokenInstallation = 3;
+
+const rulesFile = 'chapters/03-voting/voting.ts';
+const exerciseFile = 'chapters/03-voting/exercise.ts';
+const originalRules = readPackageFile(rulesFile);
+const solution = solutionText(chapterNamed('03-voting'));
+
+/** The line in which a voter records its vote. Without it, a node can vote twice in a term. */
+const recordVote = 'me.votedFor = request.from;';
+const withoutVote = (text) => text.replace(recordVote, '');
+
+const save = (file, text) => writeFileSync(join(checkout, file), text);
+
+/** Replaces one of our files until the test ends. */
+function edit(t, file, text) {
+  save(file, text);
+  t.teardown(() => save(file, readPackageFile(file)));
+}
+
+const runCommand = (command) =>
+  spawnSync(command, { cwd: checkout, env: envOutsideNpm, shell: true, encoding: 'utf8' });
+
+const runNotebook = (args) => runCommand(`node bin/raft-notebook.js ${args}`);
+
+/** Starts `watch` in a terminal. Its `shows` waits until the output matches a pattern. */
+const startWatch = (t) =>
+  runInPseudoTerminal(t, `cd '${checkout}' && node bin/raft-notebook.js watch 1 2>/dev/null`);
+
+// Commands suggest `git checkout` to undo an edit, but only in a repository.
+runCommand(
+  `git init && git add ${rulesFile} && git -c user.name=a -c user.email=a@example.com commit -m a`,
+);
+
+// Every test starts with this attempt of the student's at the exercise of chapter 3.
+const studentAttempt = withoutVote(solution);
+save(exerciseFile, studentAttempt);
 
 test("lesson 3's experiment says which runs change, where, and what breaks", async (t) => {
+  // The lesson suggests: npx tsx chapters/03-voting/run.ts --exercise
   const [command] = readPackageFile('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
-  const solution = solutionText(chapterNamed('03-voting'));
-  save(exercise, solution);
-  t.match(type(command).stdout, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
-  save(exercise, solution.replace('me.votesGranted = [];', ''));
-  t.match(type(command).stdout, /^Your rules change runs .*\d, but no check fails there\.\n/);
-  save(exercise, solution.replace(vote, ''));
+  t.teardown(() => save(exerciseFile, studentAttempt));
+
+  save(exerciseFile, solution);
+  const unchanged = runCommand(command).stdout;
+
+  t.match(unchanged, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
+
+  // Now a node that adopts a newer term keeps its list of the votes that it had received.
+  save(exerciseFile, solution.replace('me.votesGranted = [];', ''));
+  const harmless = runCommand(command).stdout;
+
+  // "Your rules change runs 3 and 8, but no check fails there."
+  t.match(harmless, /^Your rules change runs .*\d, but no check fails there\.\n/);
+
+  save(exerciseFile, withoutVote(solution));
+  const harmful = runCommand(command).stdout.replace(/\s+/g, ' ');
+
+  // "Your rules change runs 1 to 8. … It first differs from ours at step 3: C has votedFor none
+  // instead of A. It breaks … “Election Safety”"
   t.match(
-    type(command).stdout.replace(/\s+/g, ' '),
+    harmful,
     /^Your rules change runs 1 to \d\. .*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,
   );
 });
 
-test("a suite tests today's source", async (t) => {
-  save(rules, readPackageFile(rules).replace(vote, ''));
-  t.match(type('npx tsx suites/03-voting.ts').stdout, /^not ok .*A vote counts for one candidate/m);
-  save(rules, readPackageFile(rules));
+test("a chapter's tape suite tests the edited rules, and so it fails", async (t) => {
+  edit(t, rulesFile, withoutVote(originalRules));
+
+  const { stdout } = runCommand('npx tsx suites/03-voting.ts');
+
+  // not ok 17 shows no violation of "A vote counts for one candidate"
+  t.match(stdout, /^not ok .*A vote counts for one candidate/m);
 });
 
-test('after an edit to our rules, commands name the file, and their advice undoes it', async (t) => {
-  type(
-    `git init && git add ${rules} && git -c user.name=a -c user.email=a@example.com commit -m a`,
-  );
-  save(rules, readPackageFile(rules).replace(vote, ''));
-  const generated = type('npm run --silent generate');
-  t.same([generated.status, generated.stdout], [2, ''], 'the generator writes nothing');
-  t.match(
-    generated.stderr,
-    /^The run 03-voting\/\S+ no longer matches its description.*\n.*\n.*\n$/,
-  );
-  const { shows, terminal } = runInPseudoTerminal(
-    t,
-    `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
-  );
+test('after an edit that changes a run, the generator refuses, and watch names the file', async (t) => {
+  edit(t, rulesFile, withoutVote(originalRules));
+
+  const { status, stdout, stderr } = runCommand('npm run --silent generate');
+
+  t.same([status, stdout], [userMistake, ''], 'the generator writes nothing');
+  // There are exactly three lines:
+  //   The run 03-voting/one-vote-a-term no longer matches its description. It should end like …
+  //   You have edited the notebook's own rules. … you can undo the edit with:
+  //     git checkout HEAD chapters/03-voting/voting.ts
+  t.match(stderr, /^The run 03-voting\/\S+ no longer matches its description.*\n.*\n.*\n$/);
+
+  const { shows, terminal } = startWatch(t);
+
+  // "You have edited our rules: chapters/03-voting/voting.ts"
   await shows(/edited our rules: chapters\S*voting\.ts/);
   terminal.write('q');
-  save(rules, `${readPackageFile(rules)}countVotez;`);
-  const misspelled = type('node bin/raft-notebook.js run 5');
-  t.same([misspelled.status, /countVotez is not defined/.test(misspelled.stderr)], [2, true]);
-  save(rules, readPackageFile(rules).replace(vote, 'if ('));
-  const { status, stderr } = type('node bin/raft-notebook.js run 5');
-  t.same([status, /^ +at /m.test(stderr)], [2, false]);
+});
+
+test("an undefined name in our rules is reported as the user's mistake", async (t) => {
+  edit(t, rulesFile, `${originalRules}countVotez;`);
+
+  const { status, stderr } = runNotebook('run 5');
+
+  const namesTheMistake = /countVotez is not defined/.test(stderr);
+  t.same([status, namesTheMistake], [userMistake, true]);
+});
+
+test('a syntax error in our rules is located, and the suggested command undoes it', async (t) => {
+  edit(t, rulesFile, originalRules.replace(recordVote, 'if ('));
+
+  const { status, stderr } = runNotebook('run 5');
+
+  const hasStackTrace = /^ +at /m.test(stderr);
+  t.same([status, hasStackTrace], [userMistake, false]);
+  // The output ends with:
+  //   chapters/03-voting/voting.ts:98:30: ERROR: Expected ")" but found ";" …
+  //   You have edited the notebook's own rules. … you can undo the edit with:
+  //     git checkout HEAD chapters/03-voting/voting.ts
   t.match(stderr, /voting\.ts:\d+[^]*You have edited the notebook's own rules.*\n.*\n$/);
-  type(stderr.match(/^ {2}git .*/m)[0]);
-  t.equal(readFileSync(join(copy, rules), 'utf8'), readPackageFile(rules));
+
+  const [undoCommand] = stderr.match(/^ {2}git .*/m);
+  runCommand(undoCommand);
+
+  t.equal(readFileSync(join(checkout, rulesFile), 'utf8'), originalRules);
 });
 
 test('if an edit derails one of our scripts, grading points to the edit', async (t) => {
   // With this edit, two of three votes elect nobody, so a script waits in vain for a leader.
-  save(rules, readPackageFile(rules).replace('>= majority(me)', '> majority(me)'));
-  mkdirSync(join(copy, 'class'));
+  edit(t, rulesFile, originalRules.replace('>= majority(me)', '> majority(me)'));
+  mkdirSync(join(checkout, 'class'));
   save('class/ada.ts', solutionText(chapterNamed('04-replication')));
 
   for (const command of ['grade 4', 'progress']) {
-    const { status, stderr } = type(`node bin/raft-notebook.js ${command}`);
+    const { status, stderr } = runNotebook(command);
 
-    t.equal(status, 2, command);
+    t.equal(status, userMistake, command);
     t.match(stderr, /The command failed, possibly because of your edit\. Error: No AppendEntries/);
     t.doesNotMatch(stderr, /crashed with an internal error/);
   }
 
-  const { stdout } = type('node bin/raft-notebook.js grade --all class --chapter 4 --out results');
+  const { stdout } = runNotebook('grade --all class --chapter 4 --out results');
 
+  // "ada: The grader failed: Your changes to chapters/03-voting/voting.ts might be the cause."
   t.match(stdout, /ada: .*Your changes to chapters\/03-voting\/voting\.ts might be the cause/);
 });
 
-test('an edit that keeps our rules from loading is no failure of ours', async (t) => {
+test('an edit that keeps our rules from loading is not called a crash or a missing package', async (t) => {
   for (const added of ['countVotez;', "import './no-such-file.ts';"]) {
-    save(rules, `${readPackageFile(rules)}${added}\n`);
+    edit(t, rulesFile, `${originalRules}${added}\n`);
 
-    const { status, stderr } = type('node bin/raft-notebook.js progress');
+    const { status, stderr } = runNotebook('progress');
 
-    t.equal(status, 2, added);
+    t.equal(status, userMistake, added);
     t.doesNotMatch(stderr, /crashed with an internal error|npm install/);
   }
 });
 
-test('a comment is no edit, and an edit does not hide a missing package', async (t) => {
-  const crashing = 'chapters/03-voting/teaching/chapter.ts';
-  save(crashing, `require('no-such-package');${readPackageFile(crashing)}`);
-  for (const [added, warns] of [
-    ['// My note', false],
-    ['export const mine = 1;', true],
+test('a missing package is reported despite an edit, and a comment counts as no edit', async (t) => {
+  // This file has no rules, so changing it doesn't count as an edit to them.
+  const otherFile = 'chapters/03-voting/teaching/chapter.ts';
+  edit(t, otherFile, `require('no-such-package');${readPackageFile(otherFile)}`);
+
+  for (const { added, isEdit } of [
+    { added: '// My note', isEdit: false },
+    { added: 'export const mine = 1;', isEdit: true },
   ]) {
-    save(rules, `${readPackageFile(rules)}${added}\n`);
-    const { status, stderr } = type('node bin/raft-notebook.js run 3 --print');
+    edit(t, rulesFile, `${originalRules}${added}\n`);
+
+    const { status, stderr } = runNotebook('run 3 --print');
+
+    const warnsOfEdit = stderr.includes('You have edited');
     t.match(stderr, /^Cannot find module 'no-such-package'. Run `npm install` first/);
-    t.same([status, stderr.includes('You have edited')], [3, warns], added);
+    t.same([status, warnsOfEdit], [brokenInstallation, isEdit], added);
   }
-  save(crashing, readPackageFile(crashing));
 });
 
-test('with every file edited, the screen of watch still has its verdict', async (t) => {
+test('with every file of rules edited, the warnings name only the first few', async (t) => {
   const files = Object.keys(JSON.parse(readPackageFile(ruleChecksumsFile)));
-  for (const file of files) save(file, `${readPackageFile(file)}export const mine = 1;\n`);
-  const { shows, terminal } = runInPseudoTerminal(
-    t,
-    `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
-  );
+  for (const file of files) edit(t, file, `${readPackageFile(file)}export const mine = 1;\n`);
+
+  const { shows, terminal } = startWatch(t);
+
+  // "You have edited our rules: FILE and 38 more" leaves room for the verdict, with its arrow.
   await shows(/edited our rules: \S+ and \d+ more[^]*→ /);
   terminal.write('q');
+
+  // "… you can undo 3 of the 39 edits with: …"
   t.match(formatEditWarning(files), /undo 3 of the \d+ edits/);
-  for (const file of files) save(file, readPackageFile(file));
 });
 
 test('an installed package says that its runs ignore an edit', async (t) => {
-  const run = 'node bin/raft-notebook.js run 3 --print';
-  t.match(type(run).stdout, /^Chapter 3/);
-  rmSync(join(copy, 'tools'), { recursive: true });
-  save(rules, readPackageFile(rules).replace(vote, ''));
-  t.match(type(run).stdout, /^These runs ignore your edit/);
+  const beforeEdit = runNotebook('run 3 --print').stdout;
+
+  t.match(beforeEdit, /^Chapter 3/);
+
+  // Without its folder tools/, the checkout passes for an installed package.
+  const tools = join(checkout, 'tools');
+  const hiddenTools = join(checkout, 'hidden-tools');
+  renameSync(tools, hiddenTools);
+  t.teardown(() => renameSync(hiddenTools, tools));
+  edit(t, rulesFile, withoutVote(originalRules));
+
+  const afterEdit = runNotebook('run 3 --print').stdout;
+
+  t.match(afterEdit, /^These runs ignore your edit/);
 });

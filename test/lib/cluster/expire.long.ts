@@ -1,4 +1,6 @@
-// "Time out" times out one node alone, keeps leases safe, and survives links and traces.
+// A reader can click "Time out" on a node, in a figure (a lesson's interactive run) or in the
+// playground. That move is named `expire B`. It must time out only that node, keep leases safe, and
+// replay the same from a link or a trace (a recorded run). See lib/cluster/expire.ts.
 
 import test from 'tape';
 import { formatRunAddress, openRunLink } from '../../../apps/website/browser/run/address.ts';
@@ -18,144 +20,195 @@ import { readPackageFile } from '../../../lib/root.ts';
 import { holdsLease } from '../../../lib/presentation/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 
+/** Allows the reader to make `expire` moves. */
 const powers = { expire: true };
 const nodes = ['A', 'B', 'C'];
-const chapterNamed = (name) => chapters.find((each) => each.name === name);
-const timedOut = (acts) => acts.filter(({ timer }) => timer === 'election').map(({ node }) => node);
+const chapterNamed = (name) => chapters.find((chapter) => chapter.name === name);
 
-/** A cluster with a settled leader, at a point between two heartbeats that depends on the seed. */
-function settled(name, seed) {
-  const { node, properties } = chapterNamed(name);
+/** Lists the node of each election timeout among these acts. */
+const listTimedOutNodes = (acts) =>
+  acts.filter(({ timer }) => timer === 'election').map(({ node }) => node);
+
+/** Runs a cluster until it has a stable leader. The seed varies the time since a heartbeat. */
+function electLeader(chapterName, seed) {
+  const { node, properties } = chapterNamed(chapterName);
   const run = new Run(node, { nodes, properties, seed });
   run.runFor(1000 + seed);
+
   const leader = nodes.find((id) => run.stateOf(id).role === 'leader');
   const [follower, other] = nodes.filter((id) => id !== leader);
   return { run, node, leader, follower, other };
 }
 
-function* figures() {
+/** Yields a figure for each scenario that a lesson shows, once per scenario. */
+function* listFigures() {
   const seen = new Set();
   for (const { name: lesson } of chapters) {
-    for (const [, path] of readPackageFile(lessonFile(lesson)).matchAll(/^<!-- picture: (\S+)/gm)) {
-      const [name, folder = lesson] = path.split('/').reverse();
-      const chapter = chapterNamed(folder);
-      const scenario = chapter.scenarios.find((each) => each.name === name);
+    const markdown = readPackageFile(lessonFile(lesson));
+    // A figure is `<!-- picture: SCENARIO`, or `<!-- picture: CHAPTER/SCENARIO` if it is borrowed.
+    for (const [, path] of markdown.matchAll(/^<!-- picture: (\S+)/gm)) {
+      const [scenarioName, chapterName = lesson] = path.split('/').reverse();
+      const chapter = chapterNamed(chapterName);
+      const scenario = chapter.scenarios.find(({ name }) => name === scenarioName);
       if (!seen.has(scenario)) yield createLiveRun(chapter, scenario);
       seen.add(scenario);
     }
   }
 }
 
+/**
+ * Plays the first `upTo` steps of a figure, and then the reader's timeout. Lists the nodes that
+ * time out from then until an election would be over.
+ */
+function listTimeoutsAfterClick(figure, upTo, timeoutAct) {
+  const electionMs = 100;
+  // `withLeadUp` inserts the acts that must precede the timeout, each as a move of one step.
+  const clicked = withLeadUp({ ...figure, upTo, moves: [timeoutAct] });
+  // A number as a move lets the cluster run by itself for that many steps.
+  const continued = { ...clicked, moves: [...clicked.moves, 30] };
+
+  const steps = playLiveRun(continued).trace.steps.slice(upTo);
+  const timeoutStep = steps[clicked.moves.length - 1];
+  const duringElection = steps.filter(({ time }) => time <= timeoutStep.time + electionMs);
+  return listTimedOutNodes(duringElection.map(({ act }) => act));
+}
+
 test('in every figure, no other node times out for as long as an election takes', (t) => {
-  for (const figure of figures()) {
+  for (const figure of listFigures()) {
+    // The reader takes over at the first step that has a caption, and tries each node in turn.
     const { moments, points } = playLiveRun(figure);
     const upTo = points[0].step;
-    const moves = listPossibleMoves(moments[upTo].world, powers).filter(
-      ({ label }) => label === 'Time out',
-    );
-    const found = moves.map(({ act }) => {
-      const live = withLeadUp({ ...figure, upTo, moves: [act] });
-      const steps = playLiveRun({ ...live, moves: [...live.moves, 30] }).trace.steps.slice(upTo);
-      const endMs = steps[live.moves.length - 1].time + 100;
-      return timedOut(steps.filter(({ time }) => time <= endMs).map((step) => step.act));
-    });
-    t.deepEqual(
-      found,
-      moves.map(({ on }) => [on]),
-      figure.scenario.name,
-    );
+    const possibleMoves = listPossibleMoves(moments[upTo].world, powers);
+    const clicks = possibleMoves.filter(({ label }) => label === 'Time out');
+
+    const timedOutPerClick = clicks.map(({ act }) => listTimeoutsAfterClick(figure, upTo, act));
+
+    const onlyClickedNodes = clicks.map((click) => [click.on]);
+    t.deepEqual(timedOutPerClick, onlyClickedNodes, figure.scenario.name);
   }
   t.end();
 });
 
 test('timing out an isolated node again and again leaves the others alone', (t) => {
-  for (const name of ['06-partitions', '07-prevote', '09-clients']) {
+  const clickCount = 5;
+  for (const chapterName of ['06-partitions', '07-prevote', '09-clients']) {
     for (let seed = 1; seed <= 10; seed++) {
-      const { run, leader, follower, other } = settled(name, seed);
+      const label = `${chapterName}, seed ${seed}`;
+      const { run, leader, follower, other } = electLeader(chapterName, seed);
       run.partition([follower], [leader, other]);
-      const { steps } = run;
-      for (let count = 0; count < 5; count++) makeMove(run, powers, `expire ${follower}`);
-      t.deepEqual(timedOut(run.acts.slice(steps)), Array(5).fill(follower));
+      const stepsBefore = run.steps;
+
+      for (let click = 0; click < clickCount; click++) makeMove(run, powers, `expire ${follower}`);
+      const duringClicks = listTimedOutNodes(run.acts.slice(stepsBefore));
       run.runFor(1000);
-      t.notOk(timedOut(run.acts.slice(steps)).includes(other));
-      t.equal(run.stateOf(leader).role, 'leader');
+      const untilEnd = listTimedOutNodes(run.acts.slice(stepsBefore));
+
+      t.deepEqual(duringClicks, Array(clickCount).fill(follower), label);
+      t.notOk(untilEnd.includes(other), `${label}: the other follower never times out`);
+      t.equal(run.stateOf(leader).role, 'leader', label);
     }
   }
   t.end();
 });
 
 test('after a crash of the leader, the node that the reader times out takes over', (t) => {
-  for (const name of ['01-roles', '03-voting', '07-prevote', '11-membership']) {
-    const losing = Array.from({ length: 50 }, (_, seed) => seed).filter((seed) => {
-      const { run, leader, follower } = settled(name, seed);
+  for (const chapterName of ['01-roles', '03-voting', '07-prevote', '11-membership']) {
+    const failingSeeds = [];
+
+    for (let seed = 0; seed < 50; seed++) {
+      const { run, leader, follower } = electLeader(chapterName, seed);
       run.crash(leader);
       run.deliverAll();
       makeMove(run, powers, `expire ${follower}`);
       run.runFor(400);
-      return run.stateOf(follower).role !== 'leader';
-    });
-    t.deepEqual(losing, [], name);
+      if (run.stateOf(follower).role !== 'leader') failingSeeds.push(seed);
+    }
+
+    t.deepEqual(failingSeeds, [], chapterName);
   }
   t.end();
 });
 
-test('a lease is over before the node that it rests on times out, also after a restart', (t) => {
-  for (const name of ['09-clients', '11-membership']) {
+test("a leader's lease ends before the follower that backs it is timed out", (t) => {
+  for (const chapterName of ['09-clients', '11-membership']) {
     for (let seed = 1; seed <= 20; seed++) {
-      const { run, node, leader, follower, other } = settled(name, seed);
+      const label = `${chapterName}, seed ${seed}`;
+      const { run, node, leader, follower, other } = electLeader(chapterName, seed);
+
+      // For a while, only `follower` renews the lease. Then the leader is cut off from both.
       run.cut(leader, other);
       run.runFor(400);
       run.partition([leader], [follower, other]);
+      // Half of the seeds check that the lease also survives the follower's restart.
       if (seed % 2 === 0) {
         run.crash(follower);
         run.restart(follower);
       }
-      t.ok(holdsLease(node, run.stateOf(leader)));
+      t.ok(holdsLease(node, run.stateOf(leader)), `${label}: the lease is still valid`);
+
       makeMove(run, powers, `expire ${follower}`);
       run.settle(follower, other);
-      t.equal(run.stateOf(follower).role, 'leader');
-      const read = { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' } as const;
-      t.notOk(run.request(leader, read).effects.some(({ applied }) => applied));
-      t.equal(run.violation, undefined);
+      t.equal(run.stateOf(follower).role, 'leader', label);
+
+      const leaseRead = { client: 'Ann', sequence: 1, command: 'x?', read: 'lease' };
+      const { effects } = run.request(leader, leaseRead);
+      const isAnswered = effects.some(({ applied }) => applied);
+      t.notOk(isAnswered, `${label}: the old leader answers no lease read`);
+      t.equal(run.violation, undefined, label);
     }
   }
   t.end();
 });
 
-test('a run with the move opens from its link, and from its trace', (t) => {
-  const did = (live) => playLiveRun(live).trace.steps.map(({ act, changed }) => [act, changed]);
-  for (const name of ['01-roles', '09-clients']) {
-    const chapter = chapterNamed(name);
+/** Plays a live run, and lists each step's act with the changes that it caused. */
+const listActsAndChanges = (live) =>
+  playLiveRun(live).trace.steps.map(({ act, changed }) => [act, changed]);
+
+test('a figure with an expire move replays the same from its link and from its trace', (t) => {
+  for (const chapterName of ['01-roles', '09-clients']) {
+    // At the end of the chapter's first scenario, the reader times out C, and watches 20 steps.
+    const chapter = chapterNamed(chapterName);
     const figure = createLiveRun(chapter, chapter.scenarios[0]);
     const { world } = playLiveRun(figure).moments.at(-1);
     const { act } = listPossibleMoves(world, powers).find((move) => move.name === 'expire C');
-    const moved = withLeadUp({ ...figure, moves: [act] });
-    const live = { ...moved, moves: [...moved.moves, 20] };
+    const clicked = withLeadUp({ ...figure, moves: [act] });
+    const live = { ...clicked, moves: [...clicked.moves, 20] };
+
+    const link = formatRunAddress({ live, step: 0 });
+    const fromLink = openRunLink(link, chapter).shared.live;
+    const traceText = formatTrace(playLiveRun(live).trace, 'mine');
+    const fromTrace = parseLiveRun(traceText, 'mine', chapters);
+
+    const expected = listActsAndChanges(live);
+    t.deepEqual(listActsAndChanges(fromLink), expected, `${chapterName}: the link`);
     t.deepEqual(
-      did(openRunLink(formatRunAddress({ live, step: 0 }), chapter).shared.live),
-      did(live),
+      [fromTrace.own, listActsAndChanges(fromTrace)],
+      [undefined, expected],
+      `${chapterName}: the trace is not taken for a reader's own node, and has the same steps`,
     );
-    const opened = parseLiveRun(formatTrace(playLiveRun(live).trace, 'mine'), 'mine', chapters);
-    t.deepEqual([opened.own, did(opened)], [undefined, did(live)]);
   }
   t.end();
 });
 
-test('the playground offers only expire, and its links replay both moves', (t) => {
+test('the playground offers expire rather than timeout, but its links replay both', (t) => {
   const options = { chapter: chapterNamed('09-clients'), size: 5, without: [] };
   const simulation = new Simulation(playground.buildSimulationSetup(options));
-  for (const name of ['expire B', 'expire C', 'timeout D']) {
+
+  for (const { name, isOffered } of [
+    { name: 'expire B', isOffered: true },
+    { name: 'expire C', isOffered: true },
+    { name: 'timeout D', isOffered: false },
+  ]) {
     simulation.advance(500);
-    t.equal(
-      simulation.moves.some((move) => move.name === name),
-      name !== 'timeout D',
-    );
+    const offeredNames = simulation.moves.map((move) => move.name);
+    t.equal(offeredNames.includes(name), isOffered, name);
     simulation.make(name);
   }
-  t.equal(simulation.readerMoves.length, 3);
-  const { shared } = playground.openPlaygroundLink(
-    playground.formatPlaygroundAddress(options, simulation),
-  );
+  t.equal(simulation.readerMoves.length, 3, 'all three moves were made');
+
+  const link = playground.formatPlaygroundAddress(options, simulation);
+  const { shared } = playground.openPlaygroundLink(link);
+
   t.deepEqual(shared.simulation.run.acts, simulation.run.acts);
   t.end();
 });

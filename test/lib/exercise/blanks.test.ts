@@ -1,9 +1,11 @@
-// A task leaves out of a rule exactly what the student decides.
+// `replaceWithTodos` turns our solution into an exercise, with a `todo(…)` wherever the student has
+// to write code. A rule has conditions (`when`) and an action (`then`). Its task says which of
+// those, and which helpers, are left to the student.
 
 import test from 'tape';
 import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
 
-const text = `
+const solution = `
 const half = (me) => me.peers.length / 2;
 export const countVote = rule({
   name: 'count-vote',
@@ -19,33 +21,63 @@ export const countVote = rule({
   },
 });`;
 
-const blank = (task?: object) =>
-  replaceWithTodos({ file: 'rules.ts', text }, new Map([['countVote', { name: 'count-vote' }]]), {
+/** Returns the text of the exercise, given the task for count-vote, if it has one. */
+function buildExercise(task?: object) {
+  const rulesByConstant = new Map([['countVote', { name: 'count-vote' }]]);
+  const exercise = replaceWithTodos({ file: 'rules.ts', text: solution }, rulesByConstant, {
     comment: () => '',
     earlierStatements: () => [],
     tasks: task ? { 'count-vote': { purpose: 'Collect votes.', ...task } } : {},
-  }).text;
+  });
+  return exercise.text;
+}
 
-test('one neutral condition replaces several of ours, and the rest comes finished, without our comments', (t) => {
-  const exercise = blank({ when: { 'it counts': ['is current', 'is new'] } });
+/** Splitting a text at its todos gives one piece more than it has todos. */
+const splitAtTodos = (text) => text.split('todo(');
+
+test('a task can merge conditions into one todo, and leaves no trace of what they were', (t) => {
+  const exercise = buildExercise({ when: { 'it counts': ['is current', 'is new'] } });
+
+  // says: "Collect votes.",
+  // when: {
+  // 'is a candidate': (me) => me.role === 'candidate',
+  // "it counts": (me, reply) => todo('count-vote')
   t.match(exercise, /"Collect votes\."[^]*=== 'candidate',\s+"it counts": \(me, reply\) => todo\(/);
-  t.match(exercise, /length \/ 2[^]*me\.votes = /);
-  t.equal(exercise.split('todo(').length, 2);
+  // const half = (me) => me.peers.length / 2; … me.votes = [...me.votes, reply.from]…
+  t.match(exercise, /length \/ 2[^]*me\.votes = /, 'the helper and the action come finished');
+  t.equal(splitAtTodos(exercise).length, 1 + 1, 'there is one todo');
+  // "once" is in our description of the rule, and in the comment in its action.
   t.doesNotMatch(exercise, /once|is current|is new/);
   t.end();
 });
 
-test('a task can ask for an action or a helper, and a rule without a task asks for everything', (t) => {
-  t.match(blank({ writes: ['then'] }), /length \/ 2[^]*then\(me, reply\) \{\s+todo\(/);
-  t.match(blank({ writes: ['half'] }), /half = \(me\) => todo\([^]*me\.votes = /);
-  t.equal(blank().split('todo(').length, 6);
+test('a task that asks for the action gets a todo there, and the helper comes finished', (t) => {
+  const exercise = buildExercise({ writes: ['then'] });
+
+  // const half = (me) => me.peers.length / 2; … then(me, reply) { todo('count-vote'); }
+  t.match(exercise, /length \/ 2[^]*then\(me, reply\) \{\s+todo\(/);
+  t.end();
+});
+
+test('a task that asks for a helper gets a todo there, and the action comes finished', (t) => {
+  const exercise = buildExercise({ writes: ['half'] });
+
+  // const half = (me) => todo('count-vote'); … me.votes = [...me.votes, reply.from]…
+  t.match(exercise, /half = \(me\) => todo\([^]*me\.votes = /);
+  t.end();
+});
+
+test('a rule without a task is left to the student entirely', (t) => {
+  const exercise = buildExercise();
+
+  const todoCount = 1 + 3 + 1; // the helper, the conditions, and the action
+  t.equal(splitAtTodos(exercise).length, todoCount + 1);
   t.end();
 });
 
 test('a task that names a condition or an action which the rule lacks is refused', (t) => {
-  t.throws(
-    () => blank({ when: { x: ['is old'] }, writes: ['also'] }),
-    /does not have: is old, also\./,
-  );
+  const task = { when: { x: ['is old'] }, writes: ['also'] };
+
+  t.throws(() => buildExercise(task), /does not have: is old, also\./);
   t.end();
 });

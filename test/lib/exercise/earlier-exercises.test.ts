@@ -1,4 +1,6 @@
-// Which of a student's earlier exercises a chapter builds on, and how much of the result is the student's.
+// A chapter's node reuses rules of earlier chapters. The student's earlier exercises supply them
+// where possible, and otherwise our solution "stands in". These tests use made-up chapters to check
+// which exercises are chosen, whose file each rule is traced to, and what the student is told.
 
 import test from 'tape';
 import {
@@ -12,69 +14,99 @@ import {
 import { conditionsAndActionsOf } from '../../../lib/exercise/rule-source.ts';
 import { describeAuthorship, measureAuthorship } from '../../../lib/exercise/authorship.ts';
 
-/** A chapter that writes these rules, and also has the inherited ones. */
-const chapterOf = (name: string, written, inherited = []) => ({
+/** A chapter that introduces some rules (those with hints), and inherits others. */
+const makeChapter = (name, introduced, inherited = []) => ({
   name,
-  node: { rules: [...written, ...inherited] },
-  hints: Object.fromEntries(written.map((rule) => [rule.name, ['A hint.']])),
+  node: { rules: [...introduced, ...inherited] },
+  hints: Object.fromEntries(introduced.map((rule) => [rule.name, ['A hint.']])),
 });
 
-const [vote, count, beat] = ['vote', 'count', 'beat'].map((name) => ({ name }));
+const vote = { name: 'vote' };
+const count = { name: 'count' };
+const beat = { name: 'beat' };
 
-test('a chapter builds on the earlier ones from which it has some version of a rule', (t) => {
-  const refined = { name: 'vote', refines: vote };
-  const all = [
-    chapterOf('01-a', [vote, count]),
-    chapterOf('02-b', [beat], [vote]),
-    chapterOf('03-c', [refined]),
-    chapterOf('04-d', [{ name: 'vote', earlier: refined }], [beat]),
-    chapterOf('05-e', [{ name: 'vote' }]),
+test('a chapter builds on the earlier ones that introduce some version of its rules', (t) => {
+  const refinedVote = { name: 'vote', refines: vote };
+  const rewrittenVote = { name: 'vote', earlier: refinedVote };
+  const unrelatedVote = { name: 'vote' };
+  const chapters = [
+    makeChapter('01-a', [vote, count]),
+    makeChapter('02-b', [beat], [vote]),
+    makeChapter('03-c', [refinedVote]),
+    makeChapter('04-d', [rewrittenVote], [beat]),
+    makeChapter('05-e', [unrelatedVote]),
   ];
-  t.deepEqual(
-    all.map((chapter) => listPrerequisiteChapters(chapter, all).map(({ name }) => name)),
-    [[], ['01-a'], ['01-a'], ['01-a', '02-b', '03-c'], []],
+
+  const prerequisites = chapters.map((chapter) =>
+    listPrerequisiteChapters(chapter, chapters).map(({ name }) => name),
   );
+
+  t.deepEqual(prerequisites, [
+    [],
+    ['01-a'], // 02-b inherits vote.
+    ['01-a'], // 03-c refines vote.
+    ['01-a', '02-b', '03-c'], // 04-d inherits beat, and its vote has two earlier versions.
+    [], // The vote of 05-e only has the same name.
+  ]);
   t.end();
 });
 
 test('an exercise is blank only while every rule has a todo', (t) => {
-  for (const [text, expected] of [
-    ["todo('vote'); todo('count');", true],
-    ["todo('vote');", false],
-    ["todo('count'); todo('count');", false],
-    ["todo('vote'); // todo('count');", false],
-    ['', false],
-  ])
-    t.equal(isBlankExercise(chapterOf('01-a', [vote, count]), text), expected, text);
+  const chapter = makeChapter('01-a', [vote, count]);
+  const cases = [
+    { text: "todo('vote'); todo('count');", isBlank: true },
+    { text: "todo('vote');", isBlank: false },
+    { text: "todo('count'); todo('count');", isBlank: false },
+    { text: "todo('vote'); // todo('count');", isBlank: false },
+    { text: '', isBlank: false },
+  ];
+
+  for (const { text, isBlank } of cases) t.equal(isBlankExercise(chapter, text), isBlank, text);
   t.end();
 });
 
 test('an exercise is left out if it has no rules, or keeps the node from loading', async (t) => {
-  const texts = {
-    a: 'rule({})',
-    b: 'refine(a, {})',
-    c: "rule<'Ping'> ({})",
-    d: 'overrule("rule()") // rule()',
-  };
-  const candidates = Object.entries(texts).map(([chapter, text]) => ({ chapter, text }));
-  const namesOf = (some) => some.map(({ chapter }) => `${chapter}`).join('');
-  for (const [about, loads, kept] of [
-    ['all load', () => true, 'abc'],
-    ['the first is broken', (names) => !names.includes('a'), 'bc'],
-    ['the second is broken', (names) => !names.includes('b'), 'ac'],
-    ['two clash, and the earlier one stays', (names) => !/a.*c/.test(names), 'ab'],
-    ['they load only together', (names) => ['', 'abc'].includes(names), 'abc'],
-    ['each is broken', (names) => names === '', ''],
-    ['the chapter at hand is broken', () => false, 'abc'],
-  ])
-    t.equal(
-      namesOf(await selectCompatibleExercises(candidates, async (some) => loads(namesOf(some)))),
-      kept,
-      about,
+  const candidates = [
+    { chapter: 'a', text: 'rule({})' },
+    { chapter: 'b', text: 'refine(a, {})' },
+    { chapter: 'c', text: "rule<'Ping'> ({})" },
+    { chapter: 'd', text: 'overrule("rule()") // rule()' }, // It has no rule, and is never kept.
+  ];
+  // A set of exercises is written as their letters: 'ac' is the first and the third.
+  const lettersOf = (exercises) => exercises.map(({ chapter }) => chapter).join('');
+  const cases = [
+    { about: 'all load', loadsWith: () => true, kept: 'abc' },
+    { about: 'a is broken', loadsWith: (set) => !set.includes('a'), kept: 'bc' },
+    { about: 'b is broken', loadsWith: (set) => !set.includes('b'), kept: 'ac' },
+    {
+      about: 'a and c clash, and the earlier one stays',
+      loadsWith: (set) => !(set.includes('a') && set.includes('c')),
+      kept: 'ab',
+    },
+    {
+      about: 'they load only together',
+      loadsWith: (set) => ['', 'abc'].includes(set),
+      kept: 'abc',
+    },
+    { about: 'each is broken', loadsWith: (set) => set === '', kept: '' },
+    { about: 'the node never loads, so none is to blame', loadsWith: () => false, kept: 'abc' },
+  ];
+
+  for (const { about, loadsWith, kept } of cases) {
+    const selected = await selectCompatibleExercises(candidates, async (exercises) =>
+      loadsWith(lettersOf(exercises)),
     );
+
+    t.equal(lettersOf(selected), kept, about);
+  }
 });
 
-const first = (condition: string, action: string) => `export const vote = rule({
+/** The code for a part of the rule `vote` that is written, and for one that is not. */
+const done = 'true';
+const todo = "todo('vote')";
+
+/** Chapter 1 has the condition and actions of `vote` on lines 3 to 5, and `count` on line 7. */
+const chapter1Text = ({ condition = done, action = done } = {}) => `export const vote = rule({
   name: 'vote',
   when: { 'is free': () => ${condition} },
   then() { ${action}; },
@@ -83,179 +115,262 @@ const first = (condition: string, action: string) => `export const vote = rule({
 export const count = rule({ name: 'count', then() {} });
 export const node = { rules: [vote, count] };`;
 
-const second = (action: string) => `import * as before from '../01-a/a.ts';
+/** Chapter 2 adds an action to `vote`, on line 3. */
+const chapter2Text = (action) => `import * as before from '../01-a/a.ts';
 export const vote = refine(before.vote, {
   also() { ${action}; },
 });`;
 
-const [done, todo] = ['true', "todo('vote')"];
-
-/** The exercise of chapter 2, with this action, on our chapter 1 or on what the student has written there. */
-function built(action: string, written?: string) {
-  const ours = { name: 'ours.ts', text: first(done, done), isPackageFile: true };
+/**
+ * Links the student's chapter 2 (two.ts) with their chapter 1 (one.ts), if they have one. Our
+ * solution of chapter 1 is ours.ts. `carried` lists the earlier exercises that are built on.
+ */
+function linkChapter2({ chapter1, chapter2Action = done }) {
+  const ours = { name: 'ours.ts', text: chapter1Text(), isPackageFile: true };
   const files = {
     'chapters/01-a/a': ours,
-    'chapters/02-b/exercise': { name: 'two.ts', text: second(action) },
+    'chapters/02-b/exercise': { name: 'two.ts', text: chapter2Text(chapter2Action) },
   };
-  const carried = written ? [{ chapter: '01-a', name: 'one.ts', text: ours.text, written }] : [];
-  return {
-    carried,
-    source: linkStudentSource('chapters/02-b/exercise', carried, (place) => files[place]),
-  };
+  // `written` is what the student wrote, and `text` is the exercise with its todos filled in.
+  const exercise = { chapter: '01-a', name: 'one.ts', text: ours.text, written: chapter1 };
+  const carried = chapter1 ? [exercise] : [];
+  const source = linkStudentSource('chapters/02-b/exercise', carried, (path) => files[path]);
+  return { carried, source };
 }
 
-const placesOf = (rule) =>
+/** Lists where a rule's conditions and actions are written, as sorted `file:line`. */
+const locateParts = (rule) =>
   conditionsAndActionsOf(rule)
     .map(({ file, line }) => `${file}:${line}`)
     .sort();
 
 test("the parts of a rule are the student's in each chapter in which it has no todo", (t) => {
-  const ofFirst = ['one.ts:3', 'one.ts:4', 'one.ts:5'];
-  for (const [about, action, written, places, ownRules] of [
-    ['nothing is written', todo, undefined, [], 0],
-    ['only this chapter is', done, undefined, ['two.ts:3'], 1],
-    ['only the earlier one is', todo, first(done, done), ofFirst, 2],
-    ['both are', done, first(done, done), [...ofFirst, 'two.ts:3'], 2],
-    ['one todo makes our whole rule stand in', done, first(done, todo), ['two.ts:3'], 2],
-    ['only another rule is written', todo, first(todo, done), [], 1],
-  ]) {
-    const { source, carried } = built(action, written);
-    t.deepEqual(placesOf(findStudentRule('vote', source)), places, about);
-    const choice = { below: [], candidates: carried, carried };
+  const chapter2 = makeChapter('02-b', [vote], [count, beat]);
+  const partsInChapter1 = ['one.ts:3', 'one.ts:4', 'one.ts:5'];
+  // `ownParts` are the student's parts of `vote`. `ownRules` are the rules with any part of theirs.
+  const cases = [
+    { about: 'nothing is written', chapter2Action: todo, ownParts: [], ownRules: [] },
+    {
+      about: 'only chapter 2 is written',
+      chapter2Action: done,
+      ownParts: ['two.ts:3'],
+      ownRules: [vote],
+    },
+    {
+      about: 'only chapter 1 is written',
+      chapter1: chapter1Text(),
+      chapter2Action: todo,
+      ownParts: partsInChapter1,
+      ownRules: [vote, count],
+    },
+    {
+      about: 'both are written',
+      chapter1: chapter1Text(),
+      chapter2Action: done,
+      ownParts: [...partsInChapter1, 'two.ts:3'],
+      ownRules: [vote, count],
+    },
+    {
+      about: "with a todo in chapter 1's actions, even the condition there is ours",
+      chapter1: chapter1Text({ action: todo }),
+      chapter2Action: done,
+      ownParts: ['two.ts:3'],
+      ownRules: [vote, count],
+    },
+    {
+      about: 'vote has a todo in both chapters',
+      chapter1: chapter1Text({ condition: todo }),
+      chapter2Action: todo,
+      ownParts: [],
+      ownRules: [count],
+    },
+  ];
+
+  for (const { about, chapter1, chapter2Action, ownParts, ownRules } of cases) {
+    const { source, carried } = linkChapter2({ chapter1, chapter2Action });
+    // Stand-ins are reported only for the chapters in `below`, so there are none here.
+    const selection = { below: [], candidates: carried, carried };
+
+    const studentVote = findStudentRule('vote', source);
+    const authorship = measureAuthorship(chapter2, source, selection);
+
+    t.deepEqual(locateParts(studentVote), ownParts, about);
     t.deepEqual(
-      measureAuthorship(chapterOf('02-b', [vote], [count, beat]), source, choice),
-      { studentRuleCount: ownRules, totalRuleCount: 3, standIns: [] },
+      authorship,
+      { studentRuleCount: ownRules.length, totalRuleCount: 3, standIns: [] },
       about,
     );
   }
   t.end();
 });
 
-test('an earlier rule with a todo leads to ours, and the rules below it keep their lines', (t) => {
-  const { source } = built(done, first(done, todo));
-  t.deepEqual(placesOf(findRuleSource('vote', source)), [
-    'ours.ts:3',
-    'ours.ts:4',
-    'ours.ts:5',
-    'two.ts:3',
+test('an earlier rule with a todo is traced to our file, and the next rule keeps its line', (t) => {
+  const { source } = linkChapter2({ chapter1: chapter1Text({ action: todo }) });
+
+  const voteParts = locateParts(findRuleSource('vote', source));
+  const countParts = locateParts(findRuleSource('count', source));
+
+  t.deepEqual(voteParts, ['ours.ts:3', 'ours.ts:4', 'ours.ts:5', 'two.ts:3']);
+  t.deepEqual(countParts, ['one.ts:7']);
+  t.end();
+});
+
+test('an earlier rule with a todo is traced to our file even if no later chapter mentions it', (t) => {
+  const unfinishedCount = chapter1Text().replace('then() {}', "then() { todo('count'); }");
+  const { source } = linkChapter2({ chapter1: unfinishedCount });
+
+  t.deepEqual(locateParts(findRuleSource('count', source)), ['ours.ts:7']);
+  t.end();
+});
+
+const bothChaptersSolved = [
+  { chapter: '01-a', name: 'one.ts', text: chapter1Text(), written: chapter1Text() },
+  { chapter: '02-b', name: 'two.ts', text: chapter2Text(done), written: chapter2Text(done) },
+];
+
+test('a rule that an exercise does not have is traced to the latest chapter that has it', (t) => {
+  const findFile = (path) => (path === 'three' ? { name: 'three.ts', text: '' } : undefined);
+  const source = linkStudentSource('three', bothChaptersSolved, findFile);
+
+  const files = ['vote', 'count', 'beat'].map((name) => findStudentRule(name, source)?.file);
+
+  t.deepEqual(files, ['two.ts', 'one.ts', undefined], 'the files of vote, count, and beat');
+  t.end();
+});
+
+test('an exercise whose file is missing has no source, despite earlier exercises', (t) => {
+  const findNoFile = () => undefined;
+
+  t.equal(linkStudentSource('four', bothChaptersSolved, findNoFile), undefined);
+  t.end();
+});
+
+test('our code stands in for an exercise that has a todo, does not fit, or is missing', (t) => {
+  const solved = { chapter: '01-a', written: chapter1Text() };
+  const unfinished = { chapter: '02-b', written: todo };
+  const unfit = { chapter: '03-c', written: done };
+  const selection = {
+    // The node builds on four chapters. The student has three of them, and two of those are used.
+    below: ['01-a', '02-b', '03-c', '04-d'].map((name) => ({ name })),
+    candidates: [solved, unfinished, unfit],
+    carried: [solved, unfinished],
+  };
+  const { source } = linkChapter2({ chapter1: chapter1Text() });
+
+  const { standIns } = measureAuthorship(makeChapter('05-e', []), source, selection);
+
+  t.deepEqual(standIns, [
+    { chapter: '02-b', why: 'unfinished', names: ['vote'] },
+    { chapter: '03-c', why: 'unfit' },
+    { chapter: '04-d', why: 'unwritten' },
   ]);
-  t.deepEqual(placesOf(findRuleSource('count', source)), ['one.ts:7']);
-  const other = first(done, done).replace('then() {}', "then() { todo('count'); }");
-  t.deepEqual(placesOf(findRuleSource('count', built(done, other).source)), ['ours.ts:7']);
   t.end();
 });
 
-test('a rule that the exercise does not list is that of the latest chapter that does', (t) => {
-  const carried = [
-    { chapter: '01-a', name: 'one.ts', text: first(done, done), written: first(done, done) },
-    { chapter: '02-b', name: 'two.ts', text: second(done), written: second(done) },
-  ];
-  const fileAt = (place) => (place === 'three' ? { name: 'three.ts', text: '' } : undefined);
-  const source = linkStudentSource('three', carried, fileAt);
-  t.deepEqual(
-    ['vote', 'count', 'beat'].map((name) => findStudentRule(name, source)?.file),
-    ['two.ts', 'one.ts', undefined],
-  );
-  t.equal(linkStudentSource('four', carried, fileAt), undefined);
-  t.end();
-});
-
-test('ours stand in for an exercise that is missing, has a todo, or does not fit', (t) => {
-  const below = ['01-a', '02-b', '03-c', '04-d'].map((name) => ({ name }));
-  const candidates = [
-    { chapter: '01-a', written: first(done, done) },
-    { chapter: '02-b', written: todo },
-    { chapter: '03-c', written: done },
-  ];
-  const choice = { below, candidates, carried: candidates.slice(0, 2) };
-  t.deepEqual(
-    measureAuthorship(chapterOf('05-e', []), built(done, first(done, done)).source, choice)
-      .standIns,
-    [
-      { chapter: '02-b', why: 'unfinished', names: ['vote'] },
-      { chapter: '03-c', why: 'unfit' },
-      { chapter: '04-d', why: 'unwritten' },
-    ],
-  );
-  t.end();
-});
-
-test('each rule and helper of ours that a later chapter gets for lack of an export is named', (t) => {
-  const rules = `const { rule } = rulesFor();
+/** The declarations of another chapter 1. Its rule `beat` comes finished with the exercise. */
+const declarations = `const { rule } = rulesFor();
 const majority = () => 2;
 const countVote = rule({ name: 'count-vote', then() {} });
 const beat = rule({ name: 'beat', then() {} });
 const unused = rule({ name: 'unused', then() {} });`;
-  const all = 'majority, countVote, beat, unused';
-  const ours = {
-    'chapters/01-a/a': `${rules}\nexport { ${all} };`,
+const exportAll = 'export { majority, countVote, beat, unused };';
+
+/**
+ * Returns what a student in chapter 3 is told about stand-ins, if this is their chapter 1. Chapter
+ * 3 needs `countVote` and `beat` itself, and `majority` through our chapter 2, but never `unused`.
+ */
+function describeStandInsFor(chapter1) {
+  const ourFiles = {
+    'chapters/01-a/a': `${declarations}\n${exportAll}`,
     'chapters/02-b/b': `import * as one from '../01-a/a.ts';
 export const lead = rule({ name: 'lead', then() { one.majority(); } });
 export const variant = refine(one.unused, {});`,
   };
-  const open = `import { countVote as count, beat } from "../01-a/a.ts";
+  const chapter3 = `import { countVote as count, beat } from "../01-a/a.ts";
 import * as two from '../02-b/b.ts';
 // one.unused
 export const node = { rules: [count, beat, two.lead] };`;
-  const fileAt = (place) => ({
-    name: place,
-    text: ours[place] ?? open,
-    isPackageFile: place in ours,
+  const findFile = (path) => ({
+    name: path,
+    text: ourFiles[path] ?? chapter3,
+    isPackageFile: path in ourFiles,
   });
-  const below = [{ name: '01-a', finished: [beat] }];
-  const withoutBeat = rules.replace(/const beat.*/, '');
-  const saidOf = (written: string) => {
-    const carried = [{ chapter: '01-a', name: 'one.ts', text: written, written }];
-    const source = linkStudentSource('chapters/03-c/exercise', carried, fileAt);
-    const choice = { below, candidates: carried, carried };
-    return describeAuthorship(measureAuthorship(chapterOf('03-c', []), source, choice)).slice(1);
-  };
-  const lacking = (names, exports) =>
-    `Our code is used for ${names}, because your chapter 1 doesn't export ${exports}.`;
-  for (const [written, said] of [
-    [`${rules}\nexport { ${all} };`, []],
-    [`${withoutBeat}\nexport { majority, countVote };`, []],
-    [`${rules}\nexport { majority, countVote };`, [lacking('beat', 'beat')]],
-    [
-      `${withoutBeat}\nexport { majority, countVote as count };`,
-      [lacking('count-vote', 'countVote')],
-    ],
-    [
-      `${withoutBeat}\n// export { majority, countVote };`,
-      [lacking('count-vote and majority', 'countVote and majority')],
-    ],
-    [
-      `${withoutBeat.replace('=> 2', "=> todo('lead')")}\nexport { majority };`,
-      [
-        'Our code fills in the todos in chapter 1: lead and majority.',
-        lacking('count-vote', 'countVote'),
+  const carried = [{ chapter: '01-a', name: 'one.ts', text: chapter1, written: chapter1 }];
+  const selection = { below: [{ name: '01-a', finished: [beat] }], candidates: carried, carried };
+
+  const source = linkStudentSource('chapters/03-c/exercise', carried, findFile);
+  const authorship = measureAuthorship(makeChapter('03-c', []), source, selection);
+  // The first sentence only counts the student's rules.
+  return describeAuthorship(authorship).slice(1);
+}
+
+test('a student is told which of our rules and helpers are used for lack of an export', (t) => {
+  const withoutBeat = declarations.replace(/const beat.*/, '');
+  const unfinishedMajority = withoutBeat.replace('=> 2', "=> todo('lead')");
+  const cases = [
+    { about: 'everything is exported', chapter1: `${declarations}\n${exportAll}`, told: [] },
+    {
+      about: 'a rule that comes finished needs no export',
+      chapter1: `${withoutBeat}\nexport { majority, countVote };`,
+      told: [],
+    },
+    {
+      about: 'a rule that comes finished needs an export once the student has rewritten it',
+      chapter1: `${declarations}\nexport { majority, countVote };`,
+      told: ["Our code is used for beat, because your chapter 1 doesn't export beat."],
+    },
+    {
+      about: 'a rule is exported under another name',
+      chapter1: `${withoutBeat}\nexport { majority, countVote as count };`,
+      told: ["Our code is used for count-vote, because your chapter 1 doesn't export countVote."],
+    },
+    {
+      about: 'the exports are commented out',
+      chapter1: `${withoutBeat}\n// export { majority, countVote };`,
+      told: [
+        "Our code is used for count-vote and majority, because your chapter 1 doesn't export countVote and majority.",
       ],
-    ],
-  ])
-    t.deepEqual(saidOf(written), said);
+    },
+    {
+      about: 'an exported helper with a todo is unfinished, rather than unexported',
+      chapter1: `${unfinishedMajority}\nexport { majority };`,
+      told: [
+        'Our code fills in the todos in chapter 1: lead and majority.',
+        "Our code is used for count-vote, because your chapter 1 doesn't export countVote.",
+      ],
+    },
+  ];
+
+  for (const { about, chapter1, told } of cases) {
+    t.deepEqual(describeStandInsFor(chapter1), told, about);
+  }
   t.end();
 });
 
-test('a student is told the number of own rules, and the chapters for each reason why ours stand in', (t) => {
-  for (const [reasons, numbers] of [
-    [[], []],
-    [['unfit'], ['1']],
-    [
-      ['unwritten', 'unfinished', 'unwritten', 'unfit'],
-      ['1,3', '2', '4'],
-    ],
-  ]) {
-    const standIns = reasons.map((why, place) => ({
+test("the summary counts the student's rules, and groups our stand-ins by their reason", (t) => {
+  // `reasons` says why ours stands in for chapter 1, 2, and so on. Only the digits of each sentence
+  // are compared: '7,9' stands for "Your code is in 7 of this node's 9 rules.", and '1,3' for
+  // "Our code is used for chapters 1 and 3, which you haven't written."
+  const cases = [
+    { reasons: [], digits: ['7,9'] },
+    { reasons: ['unfit'], digits: ['7,9', '1'] },
+    {
+      reasons: ['unwritten', 'unfinished', 'unwritten', 'unfit'],
+      digits: ['7,9', '1,3', '2', '4'],
+    },
+  ];
+
+  for (const { reasons, digits } of cases) {
+    const standIns = reasons.map((why, index) => ({
       why,
-      chapter: `0${place + 1}-a`,
+      chapter: `0${index + 1}-a`,
       names: ['vote'],
     }));
-    t.deepEqual(
-      describeAuthorship({ studentRuleCount: 7, totalRuleCount: 9, standIns }).map((each) =>
-        each.match(/\d/g).join(),
-      ),
-      ['7,9', ...numbers],
-    );
+
+    const sentences = describeAuthorship({ studentRuleCount: 7, totalRuleCount: 9, standIns });
+
+    const digitsPerSentence = sentences.map((sentence) => sentence.match(/\d/g).join());
+    t.deepEqual(digitsPerSentence, digits);
   }
   t.end();
 });

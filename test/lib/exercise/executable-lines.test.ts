@@ -1,9 +1,9 @@
-// Which lines of a student's file have something that runs.
+// `findExecutableLines` returns the numbers of the lines in a student's file that have code to run.
 
 import test from 'tape';
 import { findExecutableLines } from '../../../lib/exercise/executable-lines.ts';
 
-/** Each line that runs ends in an empty comment. */
+/** The lines that must count as executable are marked with an empty comment at the end. */
 const text = `export const isUpToDate = (
   candidate: {
     /** The term of its last entry. */
@@ -42,11 +42,13 @@ export const countVote = rule({
   },
 });`;
 
-test('nothing runs in signatures, types, comments, brackets, or what a rule says', (t) => {
+test("signatures, types, comments, brackets, and a rule's labels are not executable", (t) => {
   const lines = text.split('\n');
-  t.deepEqual(
-    [...findExecutableLines(text)].map((line) => lines[line - 1]),
-    lines.filter((line) => line.endsWith('//')),
-  );
+  const markedLines = lines.filter((line) => line.endsWith('//'));
+
+  const lineNumbers = [...findExecutableLines(text)];
+
+  const executableLines = lineNumbers.map((number) => lines[number - 1]);
+  t.deepEqual(executableLines, markedLines);
   t.end();
 });

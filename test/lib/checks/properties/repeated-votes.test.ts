@@ -1,11 +1,15 @@
-// The election restriction allows a voter to repeat a vote that it has really granted.
+// The check of the election restriction (§5.4.1) forbids a vote for a candidate whose log is behind
+// the voter's. It must still allow a voter to repeat a vote that it granted before its log grew.
 
 import test from 'tape';
 import { electionRestriction } from '../../../../lib/checks/properties/rpc-handling.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { figure2With, repeatsVote } from '../../../bugs/plain.ts';
 
-/** A and C stand in term 1, and a second copy of A's request is on its way to B. */
+/**
+ * A and C are candidates in term 1, and two copies of A's request are on their way to B. The nodes
+ * say yes to the candidate in their votedFor without comparing logs again (`repeatsVote`).
+ */
 function startRivalry() {
   const run = new Run(figure2With(repeatsVote), {
     nodes: ['A', 'B', 'C', 'D', 'E'],

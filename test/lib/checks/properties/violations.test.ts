@@ -1,4 +1,6 @@
-// Each property notices the mistake that it is for in a recorded run, and says which two facts contradict each other.
+// A property watches the steps of a run. If it is violated, it states two facts that contradict
+// each other. These tests show properties faulty nodes in our chapters' recorded runs, and then
+// single handwritten steps. The tests at the end cover how properties count majorities.
 
 import test from 'tape';
 import { clientsAreSentToLeaders } from '../../../../lib/checks/properties/state-machine.ts';
@@ -8,15 +10,11 @@ import {
 } from '../../../../lib/checks/properties/follower.ts';
 import { acknowledgmentsAdvanceNextIndex } from '../../../../lib/checks/properties/leader.ts';
 import { repliesCarryCurrentTerm } from '../../../../lib/checks/properties/rpc-handling.ts';
-import type { NodeStep, Property } from '../../../../lib/checks/property.ts';
-import type { Effect, NodeState } from '../../../../lib/node/contract.ts';
 import {
   commitNeedsJointQuorum,
   candidatesDoNotDisruptLeader,
 } from '../../../../lib/checks/properties/membership.ts';
 import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
-import type { KeyValues } from '../../../../lib/node/key-value.ts';
-import type { Entry } from '../../../../lib/node/log.ts';
 import { Log } from '../../../../lib/node/log.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { snapshotMatchesAppliedState } from '../../../../lib/checks/properties/snapshot.ts';
@@ -34,239 +32,445 @@ import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed, ownRuns } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-/** The first violation of a property in each run of a chapter, when a mistake is made in it. */
-function found(name: string, mistake: string): string {
-  const property = getPropertyByName(name, chapters);
-  const bug = bugs.find(({ name }) => name === mistake);
-  if (!bug) throw new Error(`there is no mistake named ${mistake}`);
-  const all = ownRuns(chapterNamed(bug.chapter)).flatMap((trace) => {
+/**
+ * Replays the recorded runs of a bug's chapter with its faulty node. Returns a line for each run
+ * that violates the property, in the form "earlier fact; later fact", or else 'nothing'.
+ */
+function describeViolations(propertyName, bugName) {
+  const property = getPropertyByName(propertyName, chapters);
+  const bug = bugs.find(({ name }) => name === bugName);
+  if (!bug) throw new Error(`there is no bug named ${bugName}`);
+
+  const lines = ownRuns(chapterNamed(bug.chapter)).flatMap((trace) => {
     const { violation } = replayBehavior(trace, bug.node, [property]);
     return violation ? `${violation.earlier.says}; ${violation.later.says}` : [];
   });
-  return all.join('\n') || 'nothing';
+  return lines.join('\n') || 'nothing';
 }
 
-/** Property, mistake, and a part of what the property says about it. */
-const notices = `
-  Nothing is promised before it is written | vote-said-before-written | sends RequestVoteReply
-  A candidate writes its own vote | candidacy-not-written | A sends RequestVote
-  A candidate writes its own vote | own-vote-not-written | A has a vote for nobody
-  Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply
-  A committed entry is on disk | entries-not-written | only 1 of 3 disks would still hold the entry
-  A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
-  A node restarts as a follower | starts-as-leader | leader
-  The state machine follows the log | executed-each-time | holds x=aa
-  An answer is the result of the command | sessions-without-results | answers that x+=a gave none
-  A read sees what was committed before it | read-at-once | answers x? with lastApplied
-  A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
-  Linearizability | read-at-once | Ann read x = 1 (request 2), although Ben was told that x=2 is done
-  Linearizability | executed-each-time | was told that x+=a is done and gave aa
-  The snapshot covers what the log lacks | log-gone-before-its-snapshot | begins after index 4; B has no snapshot
-  A snapshot is applied | installed-and-not-committed | C has lastApplied 0
-  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to index 8 whose machine holds
-  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to index 4 whose sessions hold no
-  A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
-  A chunk is a sign of life | no-sign-of-life | does not reset its election timer
-  The latest configuration is in force | no-way-back | uses the voters (old A B C, new A B C D E)
-  One change at a time | second-change-too-soon | does not know that the configuration at index 2 is committed
-  One change at a time | change-before-an-own-entry | leads term 2 and has not yet committed an entry from that term (commitIndex
-  Old and new voters overlap | two-nodes-at-once | appends a configuration with voters A B C D E
-  A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
-  A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to index 4 with the voters
-  A leader has a majority | majority-set-up-once | has received no vote for term 3 from
-  Every group of voters commits | strangers-count | (one half of its joint configuration), and does not count B or C
-  A new voter has caught up | a-vote-at-once | ended at index 1 with term 1 when A was asked to add D, but the log of D now ends at index 0
-  A successor gets votes | transfer-disregarded | C does not vote for B
-  A leader is not disturbed | disturbed-by-anybody | adopts term 2 from a candidate
-  A follower commits only what its leader has committed | only-voter-commits-as-follower | raises its commitIndex
-  A successor stores the whole log | handed-over-too-soon | whose log ends at index 1 with term 1, to start an election
-  A lease ends with a transfer | lease-kept-in-a-transfer | answers the lease read x? immediately
-  Nobody obeys a former leader | told-in-a-former-term | the leader of term 1 asks it to take over
-`;
+/** `bug` names a faulty node in test/bugs/, and `says` is part of what the property reports. */
+const bugsToNotice = [
+  {
+    property: 'Nothing is promised before it is written',
+    bug: 'vote-said-before-written',
+    says: 'sends RequestVoteReply',
+  },
+  {
+    property: 'A candidate writes its own vote',
+    bug: 'candidacy-not-written',
+    says: 'A sends RequestVote',
+  },
+  {
+    property: 'A candidate writes its own vote',
+    bug: 'own-vote-not-written',
+    says: 'A has a vote for nobody',
+  },
+  {
+    property: 'Nothing is promised before it is written',
+    bug: 'entries-not-written',
+    says: 'sends AppendEntriesReply',
+  },
+  {
+    property: 'A committed entry is on disk',
+    bug: 'entries-not-written',
+    says: 'only 1 of 3 disks would still hold the entry',
+  },
+  {
+    property: 'A node restarts from its disk',
+    bug: 'starts-with-an-empty-disk',
+    says: 'restarts in term 0',
+  },
+  {
+    property: 'A node restarts as a follower',
+    bug: 'starts-as-leader',
+    says: 'leader',
+  },
+  {
+    property: 'The state machine follows the log',
+    bug: 'executed-each-time',
+    says: 'holds x=aa',
+  },
+  {
+    property: 'An answer is the result of the command',
+    bug: 'sessions-without-results',
+    says: 'answers that x+=a gave none',
+  },
+  {
+    property: 'A read sees what was committed before it',
+    bug: 'read-at-once',
+    says: 'answers x? with lastApplied',
+  },
+  {
+    property: 'A node that hears from a leader does not vote',
+    bug: 'lease-without-vote-block',
+    says: 'votes for C in term 2',
+  },
+  {
+    property: 'Linearizability',
+    bug: 'read-at-once',
+    says: 'Ann read x = 1 (request 2), although Ben was told that x=2 is done',
+  },
+  {
+    property: 'Linearizability',
+    bug: 'executed-each-time',
+    says: 'was told that x+=a is done and gave aa',
+  },
+  {
+    property: 'The snapshot covers what the log lacks',
+    bug: 'log-gone-before-its-snapshot',
+    says: 'begins after index 4; B has no snapshot',
+  },
+  {
+    property: 'A snapshot is applied',
+    bug: 'installed-and-not-committed',
+    says: 'C has lastApplied 0',
+  },
+  {
+    property: 'A snapshot is the state after its last entry',
+    bug: 'chunks-of-two-snapshots',
+    says: 'has a snapshot up to index 8 whose machine holds',
+  },
+  {
+    property: 'A snapshot is the state after its last entry',
+    bug: 'snapshot-without-sessions',
+    says: 'has a snapshot up to index 4 whose sessions hold no',
+  },
+  {
+    property: 'A snapshot deletes no entry that follows it',
+    bug: 'suffix-discarded',
+    says: 'has a snapshot, and its log ends at',
+  },
+  {
+    property: 'A chunk is a sign of life',
+    bug: 'no-sign-of-life',
+    says: 'does not reset its election timer',
+  },
+  {
+    property: 'The latest configuration is in force',
+    bug: 'no-way-back',
+    says: 'uses the voters (old A B C, new A B C D E)',
+  },
+  {
+    property: 'One change at a time',
+    bug: 'second-change-too-soon',
+    says: 'does not know that the configuration at index 2 is committed',
+  },
+  {
+    property: 'One change at a time',
+    bug: 'change-before-an-own-entry',
+    says: 'leads term 2 and has not yet committed an entry from that term (commitIndex',
+  },
+  {
+    property: 'Old and new voters overlap',
+    bug: 'two-nodes-at-once',
+    says: 'appends a configuration with voters A B C D E',
+  },
+  {
+    property: 'A leader stays until its removal is committed',
+    bug: 'removed-leader-goes-too-soon',
+    says: 'steps down with commitIndex',
+  },
+  {
+    property: 'A snapshot holds the members of the cluster',
+    bug: 'later-members-in-the-snapshot',
+    says: 'has a snapshot up to index 4 with the voters',
+  },
+  {
+    property: 'A leader has a majority',
+    bug: 'majority-set-up-once',
+    says: 'has received no vote for term 3 from',
+  },
+  {
+    property: 'Every group of voters commits',
+    bug: 'strangers-count',
+    says: '(one half of its joint configuration), and does not count B or C',
+  },
+  {
+    property: 'A new voter has caught up',
+    bug: 'a-vote-at-once',
+    says: 'ended at index 1 with term 1 when A was asked to add D, but the log of D now ends at index 0',
+  },
+  {
+    property: 'A successor gets votes',
+    bug: 'transfer-disregarded',
+    says: 'C does not vote for B',
+  },
+  {
+    property: 'A leader is not disturbed',
+    bug: 'disturbed-by-anybody',
+    says: 'adopts term 2 from a candidate',
+  },
+  {
+    property: 'A follower commits only what its leader has committed',
+    bug: 'only-voter-commits-as-follower',
+    says: 'raises its commitIndex',
+  },
+  {
+    property: 'A successor stores the whole log',
+    bug: 'handed-over-too-soon',
+    says: 'whose log ends at index 1 with term 1, to start an election',
+  },
+  {
+    property: 'A lease ends with a transfer',
+    bug: 'lease-kept-in-a-transfer',
+    says: 'answers the lease read x? immediately',
+  },
+  {
+    property: 'Nobody obeys a former leader',
+    bug: 'told-in-a-former-term',
+    says: 'the leader of term 1 asks it to take over',
+  },
+];
 
-/** What a property says about a node that was in one state, handles a message, and is then in another state. */
-function says(
-  property: Property,
-  was: Partial<NodeState>,
-  is: Partial<NodeState>,
-  effect?: Effect,
-) {
-  const start = { id: 'A', peers: ['B', 'C'], role: 'follower' as const, currentTerm: 2 };
-  const step = { node: 'A', event: { type: 'Late', from: 'B', to: 'A' } };
-  const before: NodeStep = { ...step, step: 1, state: { ...start, ...was } };
-  const effects = effect ? [effect] : [];
-  const after: NodeStep = { ...step, step: 2, state: { ...before.state, ...is }, effects };
-  return property.watch()(after, before)?.[1];
+longTest('each property reports the faulty node that it is meant to catch', (t) => {
+  for (const { property, bug, says } of bugsToNotice) {
+    const violations = describeViolations(property, bug);
+
+    t.ok(violations.includes(says), `${property}: ${bug}: ${violations}`);
+  }
+  t.end();
+});
+
+// The next tests call a property directly. `property.watch()` returns a function that takes a step
+// and the same node's previous step, and returns the two facts, or undefined if all is well.
+
+/**
+ * Shows a property one step in which A handles a message of the made-up type `Late`. A starts as a
+ * follower in term 2 with the fields in `before`. Returns the later fact of the violation, if any.
+ */
+function checkOneStep(property, { before = {}, changes = {}, effects = [] }) {
+  const stateBefore = { id: 'A', peers: ['B', 'C'], role: 'follower', currentTerm: 2, ...before };
+  const common = { node: 'A', event: { type: 'Late', from: 'B', to: 'A' } };
+  const previous = { ...common, step: 1, state: stateBefore };
+  const current = { ...common, step: 2, state: { ...stateBefore, ...changes }, effects };
+
+  const facts = property.watch()(current, previous);
+  return facts?.[1];
 }
 
-test('a follower neither sends entries, deletes them by itself, nor sends clients to itself', (t) => {
+test('a follower that sends AppendEntries is reported', (t) => {
   const message = { type: 'AppendEntries', from: 'A', to: 'C' };
-  const sends = says(onlyLeadersReplicate, {}, {}, { type: 'send', message });
-  t.equal(sends, 'A sends AppendEntries to C');
-  const log = Log.of([{ term: 1, command: 'x=1' }]);
-  const deletes = says(onlyConflictsTruncate, { log }, { log: Log.empty });
-  t.equal(deletes, 'A handles Late and deletes that entry');
-  const answer = { type: 'answer', command: 'x=1', applied: false, leaderId: 'A' } as const;
-  t.equal(says(clientsAreSentToLeaders, {}, {}, answer), 'A redirects a client to itself');
+
+  const fact = checkOneStep(onlyLeadersReplicate, { effects: [{ type: 'send', message }] });
+
+  t.equal(fact, 'A sends AppendEntries to C');
   t.end();
 });
 
-test('a node replies with its own term', (t) => {
-  const reply = (term: number) => {
+test('a follower that deletes an entry without a conflict is reported', (t) => {
+  const fact = checkOneStep(onlyConflictsTruncate, {
+    before: { log: Log.of([{ term: 1, command: 'x=1' }]) },
+    changes: { log: Log.empty },
+  });
+
+  t.equal(fact, 'A handles Late and deletes that entry');
+  t.end();
+});
+
+test('a follower that names itself to a client as the leader is reported', (t) => {
+  const redirect = { type: 'answer', command: 'x=1', applied: false, leaderId: 'A' };
+
+  const fact = checkOneStep(clientsAreSentToLeaders, { effects: [redirect] });
+
+  t.equal(fact, 'A redirects a client to itself');
+  t.end();
+});
+
+test('a node in term 2 is reported for a reply with term 1, but not with term 2', (t) => {
+  function checkReplyWithTerm(term) {
     const message = { type: 'AppendEntriesReply', from: 'A', to: 'B', term };
-    return says(repliesCarryCurrentTerm, {}, {}, { type: 'send', message });
-  };
-  t.equal(reply(1), 'A replies to B with term 1');
-  t.equal(reply(2), undefined);
+    return checkOneStep(repliesCarryCurrentTerm, { effects: [{ type: 'send', message }] });
+  }
+
+  t.equal(checkReplyWithTerm(1), 'A replies to B with term 1');
+  t.equal(checkReplyWithTerm(2), undefined);
   t.end();
 });
 
-test('a leader does not send again what was just acknowledged', (t) => {
-  const was = { role: 'leader', matchIndex: { B: 0, C: 0 }, nextIndex: { B: 1, C: 1 } } as const;
-  const is = { matchIndex: { B: 1, C: 0 } };
-  t.equal(says(acknowledgmentsAdvanceNextIndex, was, is), 'A still has nextIndex 1 for B');
-  t.equal(
-    says(acknowledgmentsAdvanceNextIndex, was, { ...is, nextIndex: { B: 2, C: 1 } }),
-    undefined,
-  );
+test('a leader that raises matchIndex is reported unless it raises nextIndex, too', (t) => {
+  const before = { role: 'leader', matchIndex: { B: 0, C: 0 }, nextIndex: { B: 1, C: 1 } };
+  const check = (changes) => checkOneStep(acknowledgmentsAdvanceNextIndex, { before, changes });
+
+  const withoutNextIndex = check({ matchIndex: { B: 1, C: 0 } });
+  const withNextIndex = check({ matchIndex: { B: 1, C: 0 }, nextIndex: { B: 2, C: 1 } });
+
+  t.equal(withoutNextIndex, 'A still has nextIndex 1 for B');
+  t.equal(withNextIndex, undefined);
   t.end();
 });
 
-test('a leader that commits is not accused for a reply that it has counted and forgotten', (t) => {
-  const event = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
+test('a leader may count a reply, commit, and clear its matchIndex in one step', (t) => {
+  // A's only entry removes A from the cluster. C has stored it, and now B's reply arrives.
   const configuration = [['B', 'C']];
-  const log = Log.of([{ term: 1, command: 'voters B C', configuration }]);
-  const state = {
+  const leader = {
     id: 'A',
     peers: ['B', 'C'],
     role: 'leader',
-    log,
+    log: Log.of([{ term: 1, command: 'voters B C', configuration }]),
     configuration,
     matchIndex: { B: 0, C: 1 },
   };
-  const commitsWith = (matchIndex: object) =>
+  const event = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
+  const commitAndEndWith = (matchIndex) =>
     commitNeedsJointQuorum.watch()(
-      { step: 2, node: 'A', event, state: { ...state, commitIndex: 1, matchIndex } },
-      { step: 1, node: 'A', state },
+      { step: 2, node: 'A', event, state: { ...leader, commitIndex: 1, matchIndex } },
+      { step: 1, node: 'A', state: leader },
     );
-  t.equal(commitsWith({}), undefined);
-  t.deepEqual(commitsWith(state.matchIndex), [
+
+  const whenCleared = commitAndEndWith({});
+  const whenUnchanged = commitAndEndWith(leader.matchIndex);
+
+  t.equal(whenCleared, undefined, 'A may have counted B before it cleared matchIndex');
+  t.deepEqual(whenUnchanged, [
     'A needs a majority of B C, and does not count B as storing the entry at index 1',
     'A commits up to index 1',
   ]);
   t.end();
 });
 
-longTest('each property notices the mistake that it is for', (t) => {
-  for (const line of notices.trim().split('\n')) {
-    const [property = '', mistake = '', says = ''] = line.trim().split(' | ');
-    const violation = found(property, mistake);
-    t.ok(violation.includes(says), `${property}: ${mistake}: ${violation}`);
+test('a follower may answer a read at once only if the read was in its log earlier', (t) => {
+  const follower = { id: 'B', peers: ['A', 'C'], currentTerm: 1, role: 'follower' };
+  const read = { command: 'x?', client: 'Ann', sequence: 1 };
+  const request = { type: 'ClientRequest', read: 'index', ...read };
+  const answer = { type: 'answer', applied: true, leaderId: 'A', result: null, ...read };
+  // The follower has no field for sessions, so the property has to go by the log alone.
+  function answerAfterHavingLog(entries) {
+    const watch = readsAreConfirmed.watch();
+    watch({ step: 1, node: 'B', state: { ...follower, log: Log.of(entries) } });
+    return watch({ step: 2, node: 'B', state: follower, event: request, effects: [answer] });
   }
+
+  t.equal(answerAfterHavingLog([{ term: 1, ...read }]), undefined);
+  t.ok(answerAfterHavingLog([]), 'a read that was never in the log is a violation');
   t.end();
 });
 
-test('a majority of two groups is a majority of each', (t) => {
-  const joint = [
-    ['A', 'B', 'C'],
-    ['C', 'D', 'E'],
-  ];
-  t.ok(isMajority(joint, new Set(['A', 'C', 'D'])));
+test('snapshots are compared even if nodes have their own name for the state machine', (t) => {
+  const watch = snapshotMatchesAppliedState.watch();
+  // Each node calls its state machine `keys`, where ours call it `machine`.
+  function showSnapshotAtIndex2({ step, node, machine }) {
+    const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, machine, sessions: {} };
+    const state = { id: node, peers: [], role: 'follower', snapshot, keys: machine };
+    return watch({ step, node, state });
+  }
+
+  const afterFirst = showSnapshotAtIndex2({ step: 1, node: 'A', machine: { x: '1' } });
+  const afterSame = showSnapshotAtIndex2({ step: 2, node: 'B', machine: { x: '1' } });
+  const afterDifferent = showSnapshotAtIndex2({ step: 3, node: 'C', machine: {} });
+
+  t.equal(afterFirst, undefined);
+  t.equal(afterSame, undefined);
+  t.ok(afterDifferent, "C's snapshot is a violation");
+  t.end();
+});
+
+test('a node that hears from a leader may adopt only the term of a leadership transfer', (t) => {
+  const watch = candidatesDoNotDisruptLeader.watch();
+  const stateOf = (id, currentTerm, fields = {}) => ({
+    id,
+    peers: [],
+    role: 'candidate',
+    currentTerm,
+    ...fields,
+  });
+
+  // B is told twice to take over. It starts term 2 the first time, and term 4 the second time.
+  const timeoutNow = { type: 'TimeoutNow', from: 'C', to: 'B' };
+  for (const [step, term] of [2, 4].entries()) {
+    const before = { step, node: 'B', state: stateOf('B', term - 1) };
+    watch({ step: step + 1, node: 'B', state: stateOf('B', term), event: timeoutNow }, before);
+  }
+
+  /** A, in this state, gets B's RequestVote of this term, and adopts the term. */
+  function adoptTerm(stateBefore, term) {
+    const event = { type: 'RequestVote', from: 'B', to: 'A' };
+    const received = { sender: stateOf('B', term) };
+    const before = { step: 3, node: 'A', state: stateBefore };
+    return watch({ step: 4, node: 'A', state: stateOf('A', term), event, received }, before);
+  }
+  const hearsLeader = stateOf('A', 1, { hearsLeader: true });
+  const inTerm0 = stateOf('A', 0, { hearsLeader: true, leaderId: null });
+
+  const ofFirstTransfer = adoptTerm(hearsLeader, 2);
+  const ofNoTransfer = adoptTerm(hearsLeader, 3);
+  const ofNoTransferInTerm0 = adoptTerm(inTerm0, 3);
+
+  t.equal(ofFirstTransfer, undefined, 'the first transfer still counts after the second');
+  t.match(JSON.stringify(ofNoTransfer), /hears from the leader of term 1/);
+  t.match(
+    JSON.stringify(ofNoTransferInTerm0),
+    /A might have heard from a leader/,
+    'term 0 has no leader to name',
+  );
+  t.end();
+});
+
+test('a successor that crashed is owed a vote only if it had written its new term', (t) => {
+  const follower = (id, currentTerm) => ({ id, peers: [], role: 'follower', currentTerm });
+  const stepOf = (id, term) => ({ step: 0, node: id, state: follower(id, term) });
+
+  function ignoreSuccessor({ termOnDisk }) {
+    const watch = successorGetsVotes.watch();
+
+    // A tells B to take over. B crashes during that step, on its way from term 1 to term 2.
+    const interrupted = { type: 'TimeoutNow', from: 'A', to: 'B' };
+    watch({ ...stepOf('B', termOnDisk), interrupted, lost: follower('B', 2) }, stepOf('B', 1));
+
+    // Later, B asks for a vote in term 2. A ignores the request, and stays in term 1.
+    const event = { type: 'RequestVote', from: 'B', to: 'A' };
+    const received = { sender: follower('B', 2) };
+    return watch({ ...stepOf('A', 1), event, received }, stepOf('A', 1));
+  }
+
+  t.equal(ignoreSuccessor({ termOnDisk: 1 }), undefined, 'term 2 is an ordinary election');
+  t.ok(ignoreSuccessor({ termOnDisk: 2 }), 'term 2 is the election that A asked for');
+  t.end();
+});
+
+/** A configuration is a list of groups of voters. A joint one has the old and the new group. */
+const joint = [
+  ['A', 'B', 'C'],
+  ['C', 'D', 'E'],
+];
+
+test('a majority of a joint configuration is a majority of each group', (t) => {
+  t.ok(isMajority(joint, new Set(['A', 'C', 'D'])), 'two old and two new voters');
   t.notOk(isMajority(joint, new Set(['C', 'D', 'E'])), 'one of three old voters');
   t.notOk(isMajority(joint, new Set(['A', 'B', 'X'])), 'no new voter');
-  t.ok(intersectsEveryQuorum([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
+  t.end();
+});
+
+test('one of two voters is in every quorum, but one of three is not', (t) => {
+  t.ok(intersectsEveryQuorum([['A', 'B']], new Set(['A'])));
   t.notOk(intersectsEveryQuorum([['A', 'B', 'C']], new Set(['A'])));
-  t.equal(describeVoterCount([['B']], 'nodes', new Set(['A'])), '0 of 1 node');
-  t.deepEqual(
-    reportMissingQuorum(
-      new Set(['A']),
-      { id: 'A', configuration: [['B']] },
-      (others) => `has no vote from ${others}`,
-      'leads',
-    ),
-    ['A needs the only voter, B, and has no vote from B', 'A leads'],
-  );
-  t.equal(
-    describeVoterCount(joint, 'nodes', new Set(['C', 'D'])),
-    'in the joint configuration, 1 of the nodes A B C and 2 of C D E',
-  );
-  t.deepEqual(
-    groupsOf({ id: 'A', peers: ['B', 'C'], role: 'follower' }),
-    [['A', 'B', 'C']],
-    'without a configuration, everybody counts',
-  );
   t.end();
 });
 
-test('any node may answer a read at once if it went into the log, whatever its fields are called', (t) => {
-  const state = { id: 'B', peers: ['A', 'C'], currentTerm: 1, role: 'follower' } as const;
-  const read = { command: 'x?', client: 'Ann', sequence: 1 };
-  const answerAfter = (log: readonly Entry[]) => {
-    const watch = readsAreConfirmed.watch();
-    watch({ step: 1, node: 'B', state: { ...state, log: Log.of(log) } }, undefined);
-    const event = { type: 'ClientRequest', read: 'index', ...read } as const;
-    const answer = { type: 'answer', applied: true, leaderId: 'A', result: null, ...read } as const;
-    return watch({ step: 2, node: 'B', state, event, effects: [answer] }, undefined);
-  };
-  t.equal(answerAfter([{ term: 1, ...read }]), undefined);
-  t.ok(answerAfter([]));
-  t.end();
-});
+test('sentences about a configuration with one voter are in the singular', (t) => {
+  const configuration = [['B']];
+  const supporters = new Set(['A']);
 
-test('snapshots are compared even if nodes have their own names for the state machine', (t) => {
-  const watch = snapshotMatchesAppliedState.watch();
-  const install = (step: number, node: string, machine: KeyValues) => {
-    const snapshot = { lastIncludedIndex: 2, lastIncludedTerm: 1, machine, sessions: {} };
-    const state = { id: node, peers: [], role: 'follower', snapshot, keys: machine } as const;
-    return watch({ step, node, state }, undefined);
-  };
-  t.equal(install(1, 'A', { x: '1' }), undefined);
-  t.equal(install(2, 'B', { x: '1' }), undefined);
-  t.ok(install(3, 'C', {}));
-  t.end();
-});
-
-test('a vote that a leader has asked for may be late, even if its candidate was asked again since then', (t) => {
-  const watch = candidatesDoNotDisruptLeader.watch();
-  const node = (id: string, currentTerm: number, more: object = {}) => ({
-    ...{ id, peers: [], role: 'candidate' as const, currentTerm },
-    ...more,
-  });
-  const told = { type: 'TimeoutNow', from: 'C', to: 'B' };
-  for (const [step, term] of [2, 4].entries()) {
-    const before = { step, node: 'B', state: node('B', term - 1) };
-    watch({ step: step + 1, node: 'B', state: node('B', term), event: told }, before);
-  }
-  const hearing = { step: 3, node: 'A', state: node('A', 1, { hearsLeader: true }) };
-  const adopts = (term: number) => {
-    const event = { type: 'RequestVote', from: 'B', to: 'A' };
-    const received = { sender: node('B', term) };
-    return watch({ step: 4, node: 'A', state: node('A', term), event, received }, hearing);
-  };
-  t.equal(adopts(2), undefined);
-  t.match(
-    JSON.stringify(adopts(3)),
-    /hears from the leader of term 1/,
-    'nobody asked for this one',
+  const count = describeVoterCount(configuration, 'nodes', supporters);
+  const facts = reportMissingQuorum(
+    supporters,
+    { id: 'A', configuration },
+    (missingVoters) => `has no vote from ${missingVoters}`,
+    'leads',
   );
-  hearing.state = node('A', 0, { hearsLeader: true, leaderId: null });
-  t.match(JSON.stringify(adopts(3)), /A might have heard from a leader/, 'term 0 has no leader');
+
+  t.equal(count, '0 of 1 node');
+  t.deepEqual(facts, ['A needs the only voter, B, and has no vote from B', 'A leads']);
   t.end();
 });
 
-test('a node that crashes before it writes its new term has not begun the election that a leader asked for', (t) => {
-  const node = (id: string, currentTerm: number) =>
-    ({ id, peers: [], role: 'follower', currentTerm }) as const;
-  const step = (id: string, term: number) => ({ step: 0, node: id, state: node(id, term) });
-  /** What A may say to B, which crashed in term 1 and now asks in term 2. */
-  const refusal = (written: number) => {
-    const watch = successorGetsVotes.watch();
-    const interrupted = { type: 'TimeoutNow', from: 'A', to: 'B' };
-    watch({ ...step('B', written), interrupted, lost: node('B', 2) }, step('B', 1));
-    const event = { type: 'RequestVote', from: 'B', to: 'A' };
-    return watch({ ...step('A', 1), event, received: { sender: node('B', 2) } }, step('A', 1));
-  };
-  t.equal(refusal(1), undefined);
-  t.ok(refusal(2));
+test('the voters of a joint configuration are counted for each group', (t) => {
+  const count = describeVoterCount(joint, 'nodes', new Set(['C', 'D']));
+
+  t.equal(count, 'in the joint configuration, 1 of the nodes A B C and 2 of C D E');
+  t.end();
+});
+
+test('without a configuration, the voters are the node and all of its peers', (t) => {
+  t.deepEqual(groupsOf({ id: 'A', peers: ['B', 'C'], role: 'follower' }), [['A', 'B', 'C']]);
   t.end();
 });

@@ -1,10 +1,16 @@
-// Lines that a student who follows Figure 2 would write, each with the line to write instead. A line that stands alone works.
+// The cases for mistakes.test.ts: lines that a student who follows the paper's Figure 2 might write
+// in a rule, but that don't fit our API. Each comes with the line that the grader must suggest.
 
+/** Where some lines are written: in a rule that handles one event, with one chapter's types. */
 export interface Place {
-  /** The file with the chapter's protocol, and its name there. */
+  /** The file in chapters/ that declares the types of the state and messages, and their name. */
   readonly protocol: readonly [file: string, name: string];
-  /** The event, and what the rule calls it. */
+  /** The event that the rule handles, and the name of the parameter that holds it. */
   readonly on: readonly [event: string, name: string];
+  /**
+   * The student's line, and the suggested one, in which `…` is a blank for the student to fill in.
+   * A line without a suggestion is correct, and must get no message.
+   */
   readonly lines: readonly (readonly [written: string, instead?: string])[];
 }
 
@@ -16,7 +22,10 @@ const clients = ['09-clients/state.ts', 'Clients'] as const;
 const snapshots = ['10-snapshots/state.ts', 'Snapshots'] as const;
 const membership = ['11-membership/state.ts', 'Membership'] as const;
 
-/** Each line can also use `peer`, `index`, and `entry`. */
+/**
+ * A line can use `me` (the node's state), `act` (its effects), the event, and the variables `peer`,
+ * `index`, and `entry`.
+ */
 // oxfmt-ignore
 export const places: readonly Place[] = [
   { protocol: terms, on: ['AppendEntries', 'append'], lines: [
@@ -181,7 +190,10 @@ export const places: readonly Place[] = [
   ] },
 ];
 
-/** A file with one rule for each of these lines. */
+/**
+ * Builds the text of a file with one rule for each of these lines. A rule takes three lines of the
+ * file, with the student's in the middle. mistakes.test.ts relies on that layout.
+ */
 export function fileWith(
   { protocol: [file, name], on: [event, parameter] }: Omit<Place, 'lines'>,
   lines: readonly string[],
