@@ -77,7 +77,7 @@ test('the commands that `run` suggests at its end work in a checkout and in a pr
   t.end();
 });
 
-test("without an exercise, or with the student's node, `run` suggests only to step through it", (t) => {
+test("without an exercise, or with the student's node, `run` suggests only the stepper", (t) => {
   const cases = [
     // Chapter 14 has no exercise.
     { args: ['14'], expected: /^Chapter 14: / },

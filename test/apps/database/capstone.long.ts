@@ -81,7 +81,7 @@ for (const { language, flags, options } of nodes) {
   );
 }
 
-test('`cluster` refuses a program that crashes or prints nonsense in one line', slow, (t) => {
+test('a program that crashes or prints nonsense gets a one-line refusal', slow, (t) => {
   const data = join(createEmptyFolder(t), 'data');
   const state = '"state":{"id":"A","role":"follower"}';
   const cases = [

@@ -175,7 +175,7 @@ test(`under random faults, all operations are linearizable, and the replay agree
     }
     await processes.heal();
 
-    // The faults of folders come late, because a replay ends where a node gets a new disk.
+    // Folders are swapped and wiped late, because a replay ends where a node gets a new disk.
     await checkSwappedFolders(t);
     // An earlier fault may have removed a node, and then failed to add it back.
     for (const node of nodes) await retry(() => processes.add(node));

@@ -125,6 +125,7 @@ test('a value may have 64,000 bytes, which are counted before escaping', async (
 
 test('a reused sequence number or a malformed request is refused, and changes nothing', async (t) => {
   await useSharedNode();
+  await client.set('w', '0');
   const firstWrite = await askForStatus('PUT', '/x?client=ann&sequence=2', '1');
   t.equal(firstWrite, 200);
 

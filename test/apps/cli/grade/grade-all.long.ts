@@ -40,7 +40,8 @@ function followSection(course, heading) {
 function createCourse() {
   const course = createFolderWith({});
   runCliIn(course, ['init', '.', '--course']);
-  // With a few seeds, Bob also fails the course's own test, and gets other points than the guide's.
+  // The seed is fixed because with some seeds, Bob also fails the course's own test, and then his
+  // points differ from the guide's.
   writeFileSync(join(course, 'course.json'), '{ "seed": 1 }');
   mkdirSync(join(course, 'node_modules'));
   symlinkSync(packageRoot, join(course, 'node_modules/raft-notebook'));
