@@ -1,5 +1,7 @@
-// An unknown field of the state, a message, or the disk blocks "solved" if the student's code only
-// writes it or only reads it.
+// Students may add fields to the state (`me`), a message, or the disk, although our types lack
+// them. But a field that their code only writes or only reads must be a mistake, so its compiler
+// error "blocks": the exercise isn't solved, even if every run passes. Other errors are only notes.
+// In most cases here, the unknown field is called `mine`.
 
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
@@ -10,7 +12,10 @@ import { longTest } from '../../../tiers.ts';
 
 const persistence = chapterNamed('08-persistence');
 
-/** An exercise in which this code is a rule's action. It can also use `saved` and other events. */
+/**
+ * An exercise in which this code is the action of a rule for RequestVote. Besides the action's
+ * parameters, it can use `saved` (the disk), `reply`, `anyMessage`, and `yes` (a valid reply).
+ */
 const exerciseWith = (code: string) => `
 import type { NodeState, Saved } from '../../lib/node/contract.ts';
 import type { MessageOf } from '../../lib/rules/rule.ts';
@@ -29,6 +34,8 @@ const errorsIn = (code: string) =>
 
 /** The underlined code of each error that blocks although every run passes. */
 const blockedIn = (errors) => triageTypeErrors(errors).blocking.map(({ expression }) => expression);
+
+const errorKindsIn = (code: string) => errorsIn(code).map(({ kind }) => kind);
 
 const writesToState = [
   'me.mine = 1;',
@@ -77,9 +84,9 @@ const readsOfReply = [
 const readOfDisk = 'console.log(saved?.mine);';
 
 longTest('a field that is only written blocks, however it is written', (t) => {
-  const lines = [...writesToState, ...writesToDisk, ...writesToReply];
+  const nestedWrite = 'act.persist({ log: { mine: 1 } });';
 
-  for (const line of [...lines, 'act.persist({ log: { mine: 1 } });']) {
+  for (const line of [...writesToState, ...writesToDisk, ...writesToReply, nestedWrite]) {
     const { blocking } = triageTypeErrors(errorsIn(line));
 
     t.equal(blocking.length, 1, line);
@@ -105,8 +112,10 @@ longTest('a field that is both written and read does not block', (t) => {
     ...writesToDisk.map((write) => `${write} ${readOfDisk}`),
     ...writesToReply.map((write) => `${write} if (reply.mine) return;`),
     ...readsOfReply.map((read) => `act.reply({ ...yes, mine: 1 }); ${read}`),
+    // The increment writes the field, and the comparison reads it.
     'if (++me.mine > 3) return;',
     'me.mine = 1; act.persist({ mine: me.mine });',
+    // A restart can copy a field from the disk into the state.
     'act.persist({ mine: 1 }); if (me.mine) return;',
     'const fields = { currentTerm: 1, mine: 1 }; act.persist(fields); console.log(fields.mine);',
   ];
@@ -115,16 +124,19 @@ longTest('a field that is both written and read does not block', (t) => {
   t.end();
 });
 
-longTest('a field does not block if code without exact types may be its other half', (t) => {
+longTest('a field does not block if loosely typed code may do the missing read or write', (t) => {
   const programs = [
+    // These may read the field.
     'me.mine = 1; const get = (state) => state.mine;',
     'me.mine = 1; const get = ({ mine }) => mine;',
     'me.mine = 1; const get = (state: { mine?: number }) => state.mine;',
     "me.mine = 1; Reflect.get(me, 'mine');",
     'me.mine = 1; for (const key in me) console.log(me[key as string]);',
+    // These may write it.
     'const set = (state) => { state.mine = 1; }; if (me.mine) return;',
     'const mark = (body) => ({ ...body, mine: 1 }); act.reply(mark(yes)); if (reply.mine) return;',
     'const send = <T>(body: T) => act.reply(body as any); send({ mine: 1 }); if (reply.mine) return;',
+    // These may copy it from one object to another.
     `me.mine = 1; act.persist({ ...me }); ${readOfDisk}`,
     `me.mine = 1; act.persist(me); ${readOfDisk}`,
     'act.reply({ ...yes, mine: 1 }); const { type, ...rest } = reply; if (request.mine) return;',
@@ -134,7 +146,8 @@ longTest('a field does not block if code without exact types may be its other ha
   t.end();
 });
 
-longTest('a field of the same name in another object is not the other half', (t) => {
+longTest('a field still blocks if only another object has the missing read or write', (t) => {
+  // The columns are the code, and the field's name once for each error that blocks.
   const cases = [
     ['act.persist({ term: 1 });\nif (request.term) return;', ['term']],
     ['me.mine = 1;\nif (reply.mine) return;', ['mine', 'mine']],
@@ -143,7 +156,7 @@ longTest('a field of the same name in another object is not the other half', (t)
     ['me.mine = 1;\nconst tally = { mine: 1 }; console.log(tally.mine);', ['mine']],
     ['if (me.mine) return;\nconst tally = { mine: 1 }; tally.mine = 2;', ['mine']],
     ['if (me.name) return;', ['name']], // The rule has a `name`.
-    ['act.persist({ mine: me.mine });', ['mine']],
+    ['act.persist({ mine: me.mine });', ['mine']], // It is only copied, and never given a value.
   ];
 
   for (const [code, blocked] of cases) t.deepEqual(blockedIn(errorsIn(code)), blocked, code);
@@ -152,10 +165,12 @@ longTest('a field of the same name in another object is not the other half', (t)
 
 longTest("a known field, or a field of the student's own object, does not block", (t) => {
   const lines = [
+    // These objects are the student's own.
     'const tally = {}; tally.mine = 1;',
     'const copy = { ...me }; copy.mine = 1;',
     'const { role, ...rest } = me; console.log(rest.mine);',
     "const letter = { type: 'RequestVote', from: 'A', to: 'B' } as const; console.log(letter.mine);",
+    // These fields are known, although the type at hand may lack them.
     'const count = (state: NodeState) => state.votesGranted.length;',
     "if (anyMessage.voteGranted || 'entries' in anyMessage) return;",
     "const isMine = (event: typeof reply | { type: 'Mine'; mine: 1 }) => 'mine' in event;",
@@ -168,25 +183,32 @@ longTest("a known field, or a field of the student's own object, does not block"
   t.end();
 });
 
-longTest('a name like one of ours is a note if it is both written and read', (t) => {
-  const kindsIn = (code) => errorsIn(code).map(({ kind }) => kind);
+// Of the kinds of error below, a `misspelling` always blocks. A `slip` is an ordinary type error,
+// which is only a note as long as every run passes.
 
-  t.deepEqual(kindsIn('me.votedForTerm = 1;\nif (me.votedForTerm) return;'), ['slip', 'slip']);
-  t.deepEqual(kindsIn('me.votes = 1;\nif (me.votes) return;'), ['slip', 'slip']);
-  t.deepEqual(kindsIn('me.votes = 1;'), ['misspelling']);
-  t.deepEqual(kindsIn('act.persist({ votedfor: me.votedfor });'), ['misspelling']);
+longTest('a name that resembles one of ours is a slip if it is both written and read', (t) => {
+  // These resemble `votedFor` and `votesGranted`. The write and the read get one error each.
+  const likeVotedFor = 'me.votedForTerm = 1;\nif (me.votedForTerm) return;';
+  const likeVotesGranted = 'me.votes = 1;\nif (me.votes) return;';
+
+  t.deepEqual(errorKindsIn(likeVotedFor), ['slip', 'slip']);
+  t.deepEqual(errorKindsIn(likeVotesGranted), ['slip', 'slip']);
+  t.end();
+});
+
+longTest('a name that resembles one of ours is a misspelling if only written or copied', (t) => {
+  t.deepEqual(errorKindsIn('me.votes = 1;'), ['misspelling']);
+  t.deepEqual(errorKindsIn('act.persist({ votedfor: me.votedfor });'), ['misspelling']);
   t.end();
 });
 
 longTest('a typo stays a misspelling, even if it is both written and read', (t) => {
-  const kindsIn = (code) => errorsIn(code).map(({ kind }) => kind);
-
-  t.deepEqual(kindsIn('me.votedfor = null; if (me.votedfor) return;'), ['misspelling']);
-  t.deepEqual(kindsIn('me.comitIndex = Math.max(me.comitIndex, 1);'), ['misspelling']);
+  t.deepEqual(errorKindsIn('me.votedfor = null; if (me.votedfor) return;'), ['misspelling']);
+  t.deepEqual(errorKindsIn('me.comitIndex = Math.max(me.comitIndex, 1);'), ['misspelling']);
   t.end();
 });
 
-test('the message says what is wrong and what to do', (t) => {
+test('the error for an unknown field says what is wrong and what to do', (t) => {
   const errors = errorsIn(`
     act.persist({ vote: me.votedFor });
     if (reply.accepted) return;
@@ -203,26 +225,28 @@ test('the message says what is wrong and what to do', (t) => {
   t.end();
 });
 
-longTest('the other half may be in a helper file, or in an earlier exercise', (t) => {
+longTest('a read does not block if a helper file or an earlier exercise writes the field', (t) => {
   const reader = exerciseWith('if (me.mine) return;');
-  const alone = buildSubmittedFromText(persistence, reader);
-  const text = `import type { NodeState } from '../../lib/node/contract.ts';
+  const writer = `import type { NodeState } from '../../lib/node/contract.ts';
 export function mark(me: NodeState) { me.mine = 1; }`;
-
+  const alone = buildSubmittedFromText(persistence, reader);
   const withHelper = buildSubmittedFromText(persistence, `import './helper.ts';${reader}`);
-  withHelper.files.set('chapters/08-persistence/helper', { name: 'helper.ts', text });
-  const earlier = {
+  withHelper.files.set('chapters/08-persistence/helper', { name: 'helper.ts', text: writer });
+  const earlierExercise = {
     chapter: '03-voting',
     name: 'exercise.ts',
-    text,
-    written: text,
+    text: writer,
+    written: writer,
     files: new Map(),
   };
-  const onEarlier = findTypeMistakes({ ...alone, carried: [earlier] });
 
-  t.deepEqual(blockedIn(findTypeMistakes(alone)), ['mine']);
-  t.deepEqual(blockedIn(findTypeMistakes(withHelper)), []);
-  t.deepEqual(blockedIn(onEarlier), []);
-  t.equal(onEarlier.length, 1, 'only the open exercise gets a note');
+  const errorsAlone = findTypeMistakes(alone);
+  const errorsWithHelper = findTypeMistakes(withHelper);
+  const errorsWithEarlier = findTypeMistakes({ ...alone, carried: [earlierExercise] });
+
+  t.deepEqual(blockedIn(errorsAlone), ['mine']);
+  t.deepEqual(blockedIn(errorsWithHelper), []);
+  t.deepEqual(blockedIn(errorsWithEarlier), []);
+  t.equal(errorsWithEarlier.length, 1, 'only the open exercise gets a note');
   t.end();
 });

@@ -1,4 +1,6 @@
-// A verdict names the function that an exercise asks for beside the rule that uses it, and doesn't claim to know which is wrong.
+// Chapter 3 asks the student to write the function `majority`, which the rule become-leader calls.
+// The grader can only trace a failure to a whole rule, so its verdict must name both the rule and
+// the function, and must not claim to know which of them is wrong.
 
 import test from 'tape';
 import { runCliIn } from '../../../apps/cli/short-gradings.ts';
@@ -6,61 +8,93 @@ import { solutionText } from '../../../apps/cli/solutions.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 
-const voting = solutionText(chapterNamed('03-voting'));
-const withMajority = (body: string) =>
-  voting.replace(/(const majority =).*/, `$1 (me: NodeState): number => ${body};`);
-const halfIsEnough = withMajority('Math.floor(me.peers.length / 2) + 1');
+const solution = solutionText(chapterNamed('03-voting'));
 
-const lineWith = (part: string, text: string) => text.split(part)[0].split('\n').length;
+/** The condition of become-leader that tests `me.votesGranted.length >= majority(me)`. */
 const condition = "'has votes from a majority'";
 
-const outputOf = (text: string, command: string) =>
-  runCliIn(createFolderWith({ 'ada.ts': text }), command.split(' ')).stdout;
-const unwrapped = (text: string, command: string) =>
-  outputOf(text, command).replace(/[\s│]+/g, ' ');
+/** Here `majority` forgets to count the node itself, so it returns 2 in a cluster of 4. */
+const halfIsEnough = solution.replace(
+  /(const majority =).*/,
+  '$1 (me: NodeState): number => Math.floor(me.peers.length / 2) + 1;',
+);
 
-const namesBoth = (text: string) =>
-  RegExp(
-    `become-leader .{0,50}line ${lineWith(condition, text)}\\b.{0,40} uses majority .line ${lineWith('const majority', text)}.(; the mistake might be in either one|, which might be wrong)`,
-  );
+/** Returns the line numbers of the condition and of `majority` in this exercise. */
+function findLines(exercise: string) {
+  const lineOf = (part: string) => exercise.split(part)[0].split('\n').length;
+  return { ruleLine: lineOf(condition), majorityLine: lineOf('const majority') };
+}
 
-test('grade and watch name the lines of majority and of its rule, and what it returns', (t) => {
+/** Saves the exercise as ada.ts, runs the command, and returns what it prints. */
+const runOn = (exercise: string, command: string) =>
+  runCliIn(createFolderWith({ 'ada.ts': exercise }), command.split(' ')).stdout;
+
+/** Joins wrapped lines, and removes the bars in their margin. */
+const unwrap = (output: string) => output.replace(/[\s│]+/g, ' ');
+
+/**
+ * A pattern for both of these, with the exercise's own line numbers:
+ * - grade: "become-leader (§5.2, …), line 121. It fires when it must not. It uses majority
+ *   (line 34), which might be wrong"
+ * - watch: "become-leader (line 121) uses majority (line 34); the mistake might be in either one"
+ */
+function namesRuleAndMajority(exercise: string) {
+  const { ruleLine, majorityLine } = findLines(exercise);
+  const rule = `become-leader .{0,50}line ${ruleLine}\\b`;
+  const majority = `uses majority .line ${majorityLine}.`;
+  const doubt = '(; the mistake might be in either one|, which might be wrong)';
+  return RegExp(`${rule}.{0,40} ${majority}${doubt}`);
+}
+
+test('grade and watch name the lines of a wrong majority and its rule, and what it returns', (t) => {
   for (const command of ['grade ada.ts --chapter 3 --skip-types', 'watch 3 ada.ts --once']) {
-    const said = unwrapped(halfIsEnough, command);
-    t.match(said, namesBoth(halfIsEnough));
-    t.match(said, /majority\(me\) returns 2\b/);
+    const output = unwrap(runOn(halfIsEnough, command));
+
+    t.match(output, namesRuleAndMajority(halfIsEnough));
+    t.match(output, /majority\(me\) returns 2\b/);
   }
   t.end();
 });
 
-test('the last lines of a suite name majority, for a failing test and for a lost attack', (t) => {
-  const tap = outputOf(halfIsEnough, 'test 3 ada.ts');
-  const [rule, majority] = [condition, 'const majority'].map((each) =>
-    lineWith(each, halfIsEnough),
-  );
-  const place = `^# Problem in become-leader .ada.ts:${rule}. or majority .ada.ts:${majority}.: `;
+test('the summary of the test command names majority for a violation and a lost attack', (t) => {
+  const { ruleLine, majorityLine } = findLines(halfIsEnough);
+
+  const tap = runOn(halfIsEnough, 'test 3 ada.ts');
+
+  // Both lines begin with "# Problem in become-leader (ada.ts:121) or majority (ada.ts:34): ".
+  const prefix = `^# Problem in become-leader .ada.ts:${ruleLine}. or majority .ada.ts:${majorityLine}.: `;
   t.match(
     tap,
-    RegExp(`${place}The node violates .* See the rule's condition ${condition}\\.$`, 'm'),
+    RegExp(`${prefix}The node violates .* See the rule's condition ${condition}\\.$`, 'm'),
   );
-  t.match(tap, RegExp(`${place}The node loses the attack`, 'm'));
+  // An attack is a scripted run that exposes a mistake in one rule.
+  t.match(tap, RegExp(`${prefix}The node loses the attack`, 'm'));
   t.end();
 });
 
-test('a rule that the student has broken is shown beside a correct majority', (t) => {
-  const text = voting.replace('>= majority(me)', '> majority(me)');
-  const said = unwrapped(text, 'watch 3 ada.ts --once');
-  t.match(said, namesBoth(text));
-  t.match(said, /in become-leader .*votesGranted.length > majority\(me\)/);
+test('if majority is right and its rule is wrong, watch names both and shows the rule', (t) => {
+  const needsExtraVote = solution.replace('>= majority(me)', '> majority(me)');
+
+  const output = unwrap(runOn(needsExtraVote, 'watch 3 ada.ts --once'));
+
+  t.match(output, namesRuleAndMajority(needsExtraVote));
+  // "ada.ts:121 in become-leader (all other rules are ours) 121 'has votes from a majority': (me)
+  // => me.votesGranted.length > majority(me),"
+  t.match(output, /in become-leader .*votesGranted.length > majority\(me\)/);
   t.end();
 });
 
-test('a majority that is deleted, or that the rule does not call, is no suspect', (t) => {
-  const inlined = voting.replace('>= majority(me)', '>= (me.peers.length + 1) / 2');
-  for (const text of [inlined, inlined.replace(/export const majority.*/, '')]) {
-    const said = unwrapped(text, 'watch 3 ada.ts --once');
-    t.match(said, /in become-leader .*>= \(me.peers.length/);
-    t.doesNotMatch(said, /uses majority|in majority/);
+test('watch does not blame majority if the rule does not call it, or if it is deleted', (t) => {
+  // The rule has a wrong formula of its own, by which half of the votes are enough.
+  const majorityUnused = solution.replace('>= majority(me)', '>= (me.peers.length + 1) / 2');
+  const majorityDeleted = majorityUnused.replace(/export const majority.*/, '');
+
+  for (const exercise of [majorityUnused, majorityDeleted]) {
+    const output = unwrap(runOn(exercise, 'watch 3 ada.ts --once'));
+
+    // "ada.ts:121 in become-leader … me.votesGranted.length >= (me.peers.length + 1) / 2,"
+    t.match(output, /in become-leader .*>= \(me.peers.length/);
+    t.doesNotMatch(output, /uses majority|in majority/);
   }
   t.end();
 });

@@ -1,4 +1,6 @@
-// The verdict on a beginner's slip names the field, the line, or the error, in each of our languages.
+// Beginners make slips that have nothing to do with Raft, such as a typo or a missing field. Each
+// test plants one in a correct node in TypeScript, Python, or Go. The grader's explanation must
+// name the field, the line, or the error.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -17,82 +19,197 @@ import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 
 const assignment = assignmentNamed('figure-2');
-const correct = {
+const correctSource = {
   ts: readPackageFile('test/plain/figure-2.ts'),
   py: readPackageFile('test/plain/raft.py'),
   go: readPackageFile('test/cases/capstone/correct.go'),
 };
 
-/** `says` is a pattern, in which LINE is the edited line. `run` names a script, if the first runs don't show the slip. */
-type Slip = [
-  name: string,
-  correct: string,
-  instead: string,
-  says: string,
-  more?: { run?: string; beside?: object },
+interface Slip {
+  name: string;
+  /** The first occurrence of `correct` becomes `wrong`, in which `$&` stands for the old text. */
+  edit: [correct: string, wrong: string];
+  /** What the explanation must say. LINE is the edited line's number, and `.` matches newlines. */
+  says: RegExp;
+  /** The only script to play, if the first runs don't show the slip. */
+  script?: string;
+  /** More files in the student's folder. */
+  otherFiles?: Record<string, string>;
+}
+
+const typeScriptSlips: Slip[] = [
+  {
+    name: 'an answer without applied',
+    edit: [' applied: true,', ''],
+    says: /no `applied` field/,
+  },
+  {
+    name: 'an init that takes one object instead of three parameters',
+    edit: ['id: NodeId, peers: readonly NodeId[], saved?: Saved<State>', '{ id, peers, saved }'],
+    says: /init\(id, peers, saved\)/,
+  },
+  {
+    name: 'a spread of saved.log, which is not an array',
+    edit: ['saved?.log?.entriesFrom(1) ?? []', '[...(saved?.log ?? [])]'],
+    // "The node throws at exercise.ts:49. … Use `saved.log.entriesFrom(1)` to get its entries."
+    says: /ts:LINE.*saved.log.entriesFrom/,
+    script: 'power-failure',
+  },
+  {
+    name: 'a request without lastLogTerm',
+    edit: [', lastLogTerm: lastTerm(node) }', ' }'],
+    // "The RequestVote that A sends in step 1 has no lastLogTerm."
+    says: /RequestVote .* has no lastLogTerm/,
+  },
+  {
+    name: 'a read of the last entry of an empty log',
+    edit: ['at(-1)?.term', 'at(-1).term'],
+    // "The node throws at exercise.ts:96, called from line 154."
+    says: /ts:LINE/,
+  },
+  {
+    name: 'a step without effects',
+    edit: ['state: node, effects: out', 'state: node'],
+    says: /must return `{ state, effects }`/,
+  },
+  {
+    name: 'a misnamed timer',
+    edit: ["'restartTimer', timer: 'heartbeat'", "'restartTimer', timer: 'beat'"],
+    says: /timer "beat" is unknown/,
+  },
+  {
+    name: 'null for the effects, in a step before the one that fails',
+    edit: ['effects: out }', "effects: event.type === 'AppendEntries' ? null : out }"],
+    says: /"effects": null/,
+  },
+  {
+    name: 'null for the effects, in the step that fails',
+    edit: ['effects: out }', "effects: event.type === 'RequestVote' ? null : out }"],
+    says: /"effects": null/,
+  },
 ];
 
-const goTypo = ['m.CurrentTerm++', 'm.CurentTerm++', 'raft.go:LINE.*CurentTerm'] as const;
+const pythonSlips: Slip[] = [
+  {
+    name: 'a bare return',
+    edit: ['    effects += commit', '    if event["type"] == "RequestVote": return\n$&'],
+    says: /"effects": null/,
+  },
+  {
+    name: 'a missing return',
+    edit: ['return changes(me', 'changes(me'],
+    says: /"effects": null/,
+  },
+  {
+    name: 'a mistyped key',
+    edit: ['me["currentTerm"] + 1', 'me["curentTerm"] + 1'],
+    // "KeyError: 'curentTerm' … The node throws at raft.py:46, called from line 160."
+    says: /KeyError.*curentTerm.*raft.py:LINE/,
+  },
+  {
+    name: 'a missing colon',
+    edit: ['def maybe_lead(me):', 'def maybe_lead(me)'],
+    says: /SyntaxError/,
+  },
+  {
+    name: 'a set in the state',
+    edit: ['"voters": []', '"voters": set()'],
+    says: /set is not JSON serializable/,
+  },
+  {
+    name: 'a print to standard output',
+    edit: ['    effects += commit', '    print("here")\n$&'],
+    // "print debug output to standard error; expected one line, but the program printed 2: here"
+    says: /standard error.*: here/,
+  },
+  {
+    name: 'a field in snake case',
+    edit: ['voteGranted=granted', 'vote_granted=granted'],
+    says: /rename `vote_granted` to `voteGranted`/,
+  },
+  {
+    name: 'a capitalized role',
+    edit: ['role="candidate"', 'role="Candidate"'],
+    // `role` must be one of follower, pre-candidate, candidate, leader, not "Candidate"
+    says: /`role` must be .* not "Candidate"/,
+  },
+];
 
-// prettier-ignore
-const slips: Record<keyof typeof correct, Slip[]> = {
-  ts: [
-    ['an answer without applied', ' applied: true,', '', 'no `applied` field'],
-    ['one parameter for init', 'id: NodeId, peers: readonly NodeId[], saved?: Saved<State>', '{ id, peers, saved }', 'init\\(id, peers, saved\\)'],
-    ['a spread of saved.log', 'saved?.log?.entriesFrom(1) ?? []', '[...(saved?.log ?? [])]', 'ts:LINE.*saved.log.entriesFrom', { run: 'power-failure' }],
-    ['a request without lastLogTerm', ', lastLogTerm: lastTerm(node) }', ' }', 'RequestVote .* has no lastLogTerm'],
-    ['the last entry of an empty log', 'at(-1)?.term', 'at(-1).term', 'ts:LINE'],
-    ['a step without effects', 'state: node, effects: out', 'state: node', 'must return `{ state, effects }`'],
-    ['a misnamed timer', "'restartTimer', timer: 'heartbeat'", "'restartTimer', timer: 'beat'", 'timer "beat" is unknown'],
-    ['null in an unmarked step', 'effects: out }', "effects: event.type === 'AppendEntries' ? null : out }", '"effects": null'],
-    ['null for the effects', 'effects: out }', "effects: event.type === 'RequestVote' ? null : out }", '"effects": null'],
-  ],
-  py: [
-    ['a bare return', '    effects += commit', '    if event["type"] == "RequestVote": return\n$&', '"effects": null'],
-    ['no return', 'return changes(me', 'changes(me', '"effects": null'],
-    ['a mistyped key', 'me["currentTerm"] + 1', 'me["curentTerm"] + 1', 'KeyError.*curentTerm.*raft.py:LINE'],
-    ['a missing colon', 'def maybe_lead(me):', 'def maybe_lead(me)', 'SyntaxError'],
-    ['a set in the state', '"voters": []', '"voters": set()', 'set is not JSON serializable'],
-    ['a print to standard output', '    effects += commit', '    print("here")\n$&', 'standard error.*: here'],
-    ['a field in snake case', 'voteGranted=granted', 'vote_granted=granted', 'rename `vote_granted` to `voteGranted`'],
-    ['a capitalized role', 'role="candidate"', 'role="Candidate"', '`role` must be .* not "Candidate"'],
-  ],
-  go: [
-    ['a typo beside a backup', ...goTypo, { beside: { 'old.go': correct.go.replace('func main', 'func oldMain') } }],
-    ['a typo beside another package', ...goTypo, { beside: { 'lab.go': 'package raft\ntype ApplyMsg struct{}' } }],
-    ['a typo beside a snippet', ...goTypo, { beside: { 'notes.go': 'func oldStep() {\n}' } }],
-    ['an omitted null', '"votedFor"`', '"votedFor,omitempty"`', '`votedFor`, even if it is null'],
-    ['a field without a tag', '`json:"currentTerm"`', '', 'the state has no field `currentTerm`; rename `CurrentTerm` to `currentTerm`'],
-    ['a write to a nil map', 'm.CurrentTerm++', '$&; m.Votes[m.ID] = true', 'nil map.*raft.go:LINE'],
-  ],
+/** The compiler's error about this typo must be shown, whatever other files are in the folder. */
+const goTypo = {
+  edit: ['m.CurrentTerm++', 'm.CurentTerm++'],
+  // "./raft.go:119:5: m.CurentTerm undefined …"
+  says: /raft.go:LINE.*CurentTerm/,
 };
 
-function verdictOn(node, traced, run?: string, source?) {
+const goSlips: Slip[] = [
+  {
+    name: 'a typo, with a backup of the file in the same folder',
+    ...goTypo,
+    otherFiles: { 'old.go': correctSource.go.replace('func main', 'func oldMain') },
+  },
+  {
+    name: 'a typo, with a file of another package in the same folder',
+    ...goTypo,
+    otherFiles: { 'lab.go': 'package raft\ntype ApplyMsg struct{}' },
+  },
+  {
+    name: 'a typo, with a snippet that has no package in the same folder',
+    ...goTypo,
+    otherFiles: { 'notes.go': 'func oldStep() {\n}' },
+  },
+  {
+    name: 'a votedFor that is omitted when it is null',
+    edit: ['"votedFor"`', '"votedFor,omitempty"`'],
+    says: /`votedFor`, even if it is null/,
+  },
+  {
+    name: 'a field without a JSON tag',
+    edit: ['`json:"currentTerm"`', ''],
+    says: /the state has no field `currentTerm`; rename `CurrentTerm` to `currentTerm`/,
+  },
+  {
+    name: 'a write to a nil map',
+    edit: ['m.CurrentTerm++', '$&; m.Votes[m.ID] = true'],
+    // "panic: assignment to entry in nil map … The node throws at raft.go:119, …"
+    says: /nil map.*raft.go:LINE/,
+  },
+];
+
+/**
+ * Plays each script (or just `script`) once, until a run fails, and returns the explanation.
+ * `traced` is a version of the node that can tell in which line it throws.
+ */
+function explainFailure(node, { traced, script, source }) {
   const plans = planRuns(assignment, 1).filter(
-    ({ seed, script }) => seed === 0 && script.name === (run ?? script.name),
+    (plan) => plan.seed === 0 && (script === undefined || plan.script.name === script),
   );
-  const options = { plans, source, stopsAtFailure: true };
-  const { results } = assessNode(assignment, node, 1, options).explained({ traced });
+  const assessment = assessNode(assignment, node, 1, { plans, source, stopsAtFailure: true });
+  const { results } = assessment.explained({ traced });
+
   const { verdict, details } = results.find(({ isMain }) => isMain) ?? results[0];
   return `${verdict} ${details}`;
 }
 
-async function gradeScript(text: string, run?: string) {
+/** Grades TypeScript in the sandbox, and returns the explanation. */
+async function gradeTypeScript(text: string, script?: string) {
   const submitted = buildSubmittedFromText(assignment, text);
   const runner = await createScriptRunner(submitted, { pulse: new StepWatchdog() });
   const traced = await runner.traced();
-  return runner.use(async (node) => verdictOn(node, traced, run, mainSourceOf(submitted)));
+  const source = mainSourceOf(submitted);
+  return runner.use(async (node) => explainFailure(node, { traced, script, source }));
 }
 
-async function gradeProgram(file: string, text: string, beside = {}) {
-  const folder = createFolderWith({ [file]: text, ...beside });
-  const commands = parseProgramCommands(inferProgramFlags(join(folder, file)), {
-    chapters: [assignment],
-  });
+/** Grades a program as a process. Returns the explanation, or the error if it can't be started. */
+async function gradeProgram(file: string, text: string, otherFiles = {}) {
+  const folder = createFolderWith({ [file]: text, ...otherFiles });
+  const flags = inferProgramFlags(join(folder, file));
+  const commands = parseProgramCommands(flags, { chapters: [assignment] });
+
   let node;
   try {
     node = await loadSubmittedNode({ ...commands, folder });
-    return verdictOn(node, node);
+    return explainFailure(node, { traced: node });
   } catch (error) {
     return error.message;
   } finally {
@@ -100,16 +217,29 @@ async function gradeProgram(file: string, text: string, beside = {}) {
   }
 }
 
-for (const [language, rows] of Object.entries(slips)) {
-  const tool = { py: 'python3', go: 'go' }[language];
-  const skip = tool && spawnSync(tool, ['-h']).error && !process.env.NO_SKIPS;
-  for (const [name, right, instead, says, { run, beside } = {}] of rows)
-    test(`the verdict on raft.${language} explains ${name}`, { skip }, async (t) => {
-      const text = withEdits(correct[language], [[right, instead]]);
-      const line = correct[language].split(right)[0].split('\n').length;
-      const verdict = await (tool
-        ? gradeProgram(`raft.${language}`, text, beside)
-        : gradeScript(text, run));
-      t.match(verdict, new RegExp(says.replace('LINE', `${line}\\b`), 's'));
+const languages = [
+  { extension: 'ts', slips: typeScriptSlips },
+  { extension: 'py', slips: pythonSlips, tool: 'python3' },
+  { extension: 'go', slips: goSlips, tool: 'go' },
+];
+
+for (const { extension, slips, tool } of languages) {
+  const file = `raft.${extension}`;
+  const original = correctSource[extension];
+  const isToolMissing = tool !== undefined && spawnSync(tool, ['-h']).error !== undefined;
+  const skip = isToolMissing && !process.env.NO_SKIPS;
+
+  for (const { name, edit, says, script, otherFiles } of slips) {
+    test(`the verdict on ${file} explains ${name}`, { skip }, async (t) => {
+      const text = withEdits(original, [edit]);
+      const [replacedText] = edit;
+      const editedLine = original.split(replacedText)[0].split('\n').length;
+
+      const explanation = tool
+        ? await gradeProgram(file, text, otherFiles)
+        : await gradeTypeScript(text, script);
+
+      t.match(explanation, new RegExp(says.source.replace('LINE', `${editedLine}\\b`), 's'));
     });
+  }
 }

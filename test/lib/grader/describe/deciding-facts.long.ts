@@ -1,4 +1,6 @@
-// What a student is told about mistakes in chapters 9 to 11, where one fact of the run decides whether the verdict makes sense.
+// Mistakes in chapters 9 to 11 (reads, snapshots, and membership) whose explanation makes sense
+// only if it gets one fact of the run right, such as when a round of heartbeats began. Each test
+// plants one mistake in a correct node, and checks what the student is told.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -24,7 +26,9 @@ import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.t
 import { loadExercise } from '../../../bugs/edited.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 
-test('a new leader whose read waits only for the next heartbeat gives a stale answer', (t) => {
+test('a new leader whose read waits only for the next heartbeat is told of a stale read', (t) => {
+  // The correct rule takes a read only once the leader has committed an entry of its own term, and
+  // the read then waits for that commitIndex. This one requires neither.
   const waitsForHeartbeat = rulesFor<Clients>().refine(readByIndex, {
     when: { 'an entry of its own term is committed': () => true },
     then(me, request) {
@@ -33,14 +37,22 @@ test('a new leader whose read waits only for the next heartbeat gives a stale an
     },
   });
   const node = replacing(clients, waitsForHeartbeat);
-  const problems = planRuns(assignmentNamed('09-clients')!, 1)
-    .filter(({ script }) => script.name === readsAfterElection.name)
-    .map(({ seed }) => playTrial(readsAfterElection, node, seed, [linearizability], {}).problem);
+  const plans = planRuns(assignmentNamed('09-clients'), 1).filter(
+    ({ script }) => script.name === readsAfterElection.name,
+  );
+
+  const problems = plans.map(
+    ({ seed }) => playTrial(readsAfterElection, node, seed, [linearizability], {}).problem,
+  );
+
+  // One failing run is enough: "Ben read x = 2 (request 1), although Ann was told that x=3 is done
+  // (request 3) before Ben asked".
   t.match(problems.join(), /Ben read/);
   t.end();
 });
 
 test('a leader that discards too much is not told that a stored entry was never stored', (t) => {
+  // The correct rule discards only applied entries. This one discards the whole log.
   const discardsAll = rulesFor<Snapshots>().refine(compactLog, {
     when: { 'the log has enough applied entries': (me) => me.lastApplied === 2 },
     then(me) {
@@ -51,54 +63,83 @@ test('a leader that discards too much is not told that a stored entry was never 
   const run = new Run(replacing(snapshots, discardsAll), { nodes: ['A', 'B', 'C'], properties });
   elect(run, 'A', 'B');
   run.settle();
+
+  // A's log becomes [no-op, x=1, x=2]. In a single step, B's reply makes A commit x=1 and discard
+  // all three entries, so the checks can no longer see the entry that A commits.
   for (const command of ['x=1', 'x=2']) run.act({ type: 'request', node: 'A', command });
   run.roundTrip('AppendEntries', 'A', 'B');
+
   const { commitIndex, log } = run.stateOf('A');
-  t.deepEqual([commitIndex, log?.lastIncludedIndex, run.violation], [2, 3, undefined]);
+  t.deepEqual(
+    [commitIndex, log?.lastIncludedIndex, run.violation],
+    [2, 3, undefined],
+    'A has committed up to index 2, has discarded up to index 3, and violates neither check',
+  );
   t.end();
 });
 
-async function toldAbout(name, code) {
-  const chapter = assignmentNamed(name);
-  const { text } = fillInExercise(chapter, writeExercise(chapter, code));
-  const node = await loadExercise(chapter, text);
-  const failureWith = (options) =>
-    assessNode(chapter, node, 1, options)
-      .explained()
-      .results.find(({ isMain }) => isMain);
-  const { verdict, details } = failureWith(buildSmokeTestOptions(chapter)) ?? failureWith({});
-  return `${verdict} ${details}`;
-}
-
-test('a change that is lost to a rival change names the rival', async (t) => {
+test('if a leader has a membership change in place of a committed entry, that change is named', (t) => {
+  // This leader may begin a change before it has committed an entry of its own term.
   const chapter = assignmentNamed('11-membership');
   const node = chapter.node.without('begin-change', 'an entry of its own term is committed');
   const run = new Run(node, { nodes: ['A', 'B', 'C', 'D'], properties: [leaderCompleteness] });
+
+  // A leads term 1, and begins to remove D. No other node hears of that.
   elect(run, 'A', 'B', 'C');
   run.settle();
   run.change('A', 'A', 'B', 'C');
   run.dropAll();
+
+  // B leads term 2, and at once begins to remove A.
   for (const id of ['B', 'C', 'D']) run.timeout(id, 'contact');
   elect(run, 'B', 'C', 'D');
   run.change('B', 'B', 'C', 'D');
   // Only the no-op reaches D, but by the new configuration, that commits it.
   run.roundTrip('AppendEntries', 'B', 'D');
   run.dropAll();
+
   // It takes A two timeouts to step down, and a third to hear of B's term.
   for (let timeouts = 0; timeouts < 3; timeouts++) run.timeout('A');
   run.roundTrip('PreVote', 'A', 'C');
   run.dropAll();
+
+  // By A's own configuration, C's vote is enough, although both lack B's no-op.
   elect(run, 'A', 'C');
-  const told = run.violation?.later.says;
-  t.match(told, /without the entry at index \d+, and has voters [A-E ]+ \(term 1\) at index \d/);
+
+  // "A leads term 3 without the entry at index 2, and has voters A B C (term 1) at index 2"
+  t.match(
+    run.violation?.later.says,
+    /without the entry at index \d+, and has voters [A-E ]+ \(term 1\) at index \d/,
+  );
+  t.end();
 });
 
-test('a read that relies on an earlier round is told that the reply is older', async (t) => {
-  const told = await toldAbout('09-clients', {
-    'read-by-index': [
-      'true',
-      'me.waitingReads = [...me.waitingReads, { command: request.command, ...whose(request), readIndex: me.commitIndex, round: me.round }]',
-    ],
-  });
-  t.match(told, /reply to round 1, but that round began before the read arrived/);
+/**
+ * Grades an exercise in which `codeByRule` replaces the todos of some rules, and the other rules
+ * are correct. Returns the explanation of the main failure.
+ */
+async function gradeExercise(chapterName, codeByRule) {
+  const chapter = assignmentNamed(chapterName);
+  const { text } = fillInExercise(chapter, writeExercise(chapter, codeByRule));
+  const node = await loadExercise(chapter, text);
+
+  function findMainFailure(options) {
+    const { results } = assessNode(chapter, node, 1, options).explained();
+    return results.find(({ isMain }) => isMain);
+  }
+
+  // The full grading is slow, so it runs only if the smoke test finds nothing.
+  const failure = findMainFailure(buildSmokeTestOptions(chapter)) ?? findMainFailure({});
+  return `${failure.verdict} ${failure.details}`;
+}
+
+test('a read that relies on earlier heartbeats is told that their round began too early', async (t) => {
+  // The correct action starts a new round of heartbeats. This one settles for the current round.
+  const condition = 'true';
+  const action =
+    'me.waitingReads = [...me.waitingReads, { command: request.command, ...whose(request), readIndex: me.commitIndex, round: me.round }]';
+
+  const explanation = await gradeExercise('09-clients', { 'read-by-index': [condition, action] });
+
+  t.match(explanation, /reply to round 1, but that round began before the read arrived/);
 });

@@ -1,4 +1,7 @@
-// The short form of a verdict shows the student's own code, with the line numbers of the student's file.
+// A "problem" is the short form of a verdict, which `watch` shows on one screen. It has a sentence
+// (`says`), `facts` from the failing run, the student's own `code` with its line numbers, and an
+// `answer` that stays hidden until the student asks. Most tests plant a mistake in a solution.
+// A rule that still has a `todo` is replaced by ours, so that the others can be graded.
 
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
@@ -15,19 +18,10 @@ import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
 
 const voting = assignmentNamed('03-voting');
 const solution = solutionText(voting);
-const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+const todoImport = "import { todo } from '../../lib/exercise/todo.ts';\n";
 
-function screenOf(t, problem, text: string): string {
-  const written = text.split('\n');
-  for (const { line, lines } of problem.code)
-    t.ok(
-      lines.every((each, at) => written[line - 1 + at].includes(each)),
-      `line ${line} is the student's`,
-    );
-  return layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(stripStyles).join('\n');
-}
-
-async function problemIn(text: string, chapter = voting) {
+/** Grades an exercise with this text, and returns its first problem. */
+async function findProblem(text: string, chapter = voting) {
   const submitted = buildSubmittedFromText(chapter, text);
   const { results } = await judgeJob({
     kind: 'runs',
@@ -39,67 +33,118 @@ async function problemIn(text: string, chapter = voting) {
   return results.find(({ problem }) => problem).problem;
 }
 
-const judged = async (t, text: string, chapter = voting): Promise<string> =>
-  screenOf(t, await problemIn(text, chapter), text);
+/** Returns the problem as plain text, laid out for a small terminal. */
+const drawScreen = (problem): string =>
+  layOutProblem('✗', problem, { columns: 80, rows: 19 }).map(stripStyles).join('\n');
 
-test('a wrong condition comes with its values and its helpers, also while our rules stand in', async (t) => {
-  const text = solution
+/** Asserts that each excerpt of code in the problem is in `text`, at the line that it claims. */
+function assertExcerptsAreFrom(t, problem, text: string) {
+  const studentLines = text.split('\n');
+  for (const { line, lines } of problem.code) {
+    t.ok(
+      lines.every((shown, offset) => studentLines[line - 1 + offset].includes(shown)),
+      `line ${line} is the student's`,
+    );
+  }
+}
+
+test('a wrong condition is shown with its values and helpers, even if another rule is a todo', async (t) => {
+  // grant-vote no longer tests `me.votedFor === null || me.votedFor === request.from`, but calls a
+  // helper that is always true. And start-election is unwritten.
+  const rules = solution
     .replace(/me.votedFor === null \|\| .*from/, 'isFree(me)')
     .replace('me.votedFor = me.id;', "todo('start-election');");
   const helpers =
     'function isFree(me) {\n  return isAny(me.votedFor);\n}\nconst isAny = (vote) => vote !== 0;\n';
-  const problem = await problemIn(todo + text + helpers);
-  const screen = screenOf(t, problem, todo + text + helpers);
+  const text = todoImport + rules + helpers;
+
+  const problem = await findProblem(text);
+  const screen = drawScreen(problem);
+
+  assertExcerptsAreFrom(t, problem, text);
   t.deepEqual(problem.rules, ['grant-vote']);
-  const values = problem.facts.filter((fact) => fact.includes('votedFor'));
+  // Exactly one fact mentions votedFor, and it is about "has not voted for another candidate…".
+  const factsAboutVote = problem.facts.filter((fact) => fact.includes('votedFor'));
   t.deepEqual(
-    values.map((fact) => fact.includes('has not voted for another')),
+    factsAboutVote.map((fact) => fact.includes('has not voted for another')),
     [true],
     'the values are those that the condition reads, and not those that the action leaves',
   );
+  //   88 │   isFree(me),
+  //  149 │   return isAny(me.votedFor);
+  //  151 │ const isAny = (vote) => vote !== 0;
   t.match(screen, /isFree\(me\),.*isAny\(me\.votedFor\).*vote !== 0/s);
   const action = 'me.votedFor = request.from;';
-  t.ok(text.includes(action) && !screen.includes(action), 'the action is not at fault');
+  t.ok(rules.includes(action) && !screen.includes(action), 'the correct action is not shown');
 });
 
-test('a throw has its error, its line, and its caller', async (t) => {
-  const text = `${solution.replace('me.votedFor = me.id;', 'vote();')}function vote() {\n  throw new Error('oops');\n}\n`;
+test('a throw is shown with its message, its line, and the line of its caller', async (t) => {
+  const throwingHelper = "function vote() {\n  throw new Error('oops');\n}\n";
+  const text = solution.replace('me.votedFor = me.id;', 'vote();') + throwingHelper;
+
+  const problem = await findProblem(text);
+
+  assertExcerptsAreFrom(t, problem, text);
+  // ✗ A node fails in a step: oops
+  // >148 │   throw new Error('oops');
+  // exercise.ts:62 in start-election
+  // > 62 │   vote();
   t.match(
-    await judged(t, text),
+    drawScreen(problem),
     /^✗ [^\n]*oops.*> ?\d+ │ +throw.*in start-election.*> ?\d+ │ +vote\(\)/s,
   );
 });
 
-test('a use of the clock has its line', async (t) => {
+test('a forbidden use of the clock is shown with its line', async (t) => {
   const text = solution.replace('me.votedFor = me.id;', '$& Date.now();');
-  t.match(await judged(t, text), /contract.*> ?\d+ │[^\n]*Date\.now/s);
+
+  const problem = await findProblem(text);
+
+  assertExcerptsAreFrom(t, problem, text);
+  // ✗ the node violates the contract: Date cannot be used: a node has no clock. …
+  // > 62 │   me.votedFor = me.id; Date.now();
+  t.match(drawScreen(problem), /contract.*> ?\d+ │[^\n]*Date\.now/s);
 });
 
-test('of a rule that is still to be written, only the helpers are shown', async (t) => {
+test("if our rule replaces a todo and calls the student's wrong helper, only the helper is shown", async (t) => {
   const chapter = assignmentNamed('04-replication');
-  const text = solutionText(chapter)
+  // advance-commit-index is unwritten, and its helper majorityIndex always returns 0.
+  const rules = solutionText(chapter)
     .replace('me.commitIndex = majorityIndex(me);', "todo('advance-commit-index');")
     .replace(/function majorityIndex.*/, '$&\n  if (me.id) return 0;');
-  const screen = await judged(t, todo + text, chapter);
+  const text = todoImport + rules;
+
+  const problem = await findProblem(text, chapter);
+  const screen = drawScreen(problem);
+
+  assertExcerptsAreFrom(t, problem, text);
+  // our version of advance-commit-index runs here, but it calls your helpers
+  //  138 │   if (me.id) return 0;
   t.match(screen, /our version of advance-commit-index runs here.*if \(me\.id\) return 0/s);
-  t.doesNotMatch(screen, /commitIndex = |your '/);
+  t.doesNotMatch(
+    screen,
+    /commitIndex = |your '/,
+    "our action is not given away, and no condition of ours is called the student's",
+  );
 });
 
-test('a node without rules is shown where it handles the event', (t) => {
+test('for a node without rules, the code that handles the event is shown', (t) => {
+  // This node for the capstone's first milestone votes even if it has voted for another candidate.
   const text = nodeAfter(1).replace(/const isFree = .*/, 'const isFree = true;');
-  const { results } = assessNode(milestones[0], loaded(text), 1, {
-    source: { file: 'node.ts', text },
-  }).explained();
-  t.match(
-    screenOf(t, results.find(({ isMain }) => isMain).problem, text),
-    /node\.ts:\d+ handles RequestVote.*isFree = true/s,
-  );
+  const source = { file: 'node.ts', text };
+
+  const { results } = assessNode(milestones[0], loaded(text), 1, { source }).explained();
+  const { problem } = results.find(({ isMain }) => isMain);
+
+  assertExcerptsAreFrom(t, problem, text);
+  // node.ts:73 handles RequestVote
+  //  160 │   const isFree = true;
+  t.match(drawScreen(problem), /node\.ts:\d+ handles RequestVote.*isFree = true/s);
   t.end();
 });
 
-const problemOf = (...given) => renderProblem(buildDiagnostic(...given));
-
-const miss = {
+/** A made-up failing run in which the cluster misses its goal. */
+const missedGoal = {
   kind: 'miss',
   harm: 'Nobody leads.',
   problem: 'A is candidate',
@@ -107,8 +152,8 @@ const miss = {
   plan: { script: {} },
 };
 
-test('both of two blamed rules are shown', (t) => {
-  const blamed = (rule) => ({
+test('if the cause may be in either of two rules, the code of both is shown', (t) => {
+  const causeIn = (rule) => ({
     foundBy: 'swapping',
     rule,
     isInSubmission: true,
@@ -118,27 +163,29 @@ test('both of two blamed rules are shown', (t) => {
     missing: [],
     extra: [],
   });
-  const cause = { ...blamed('grant-vote'), alternative: blamed('start-election') };
-  const problem = problemOf(
-    voting,
-    { shortest: miss, cause },
-    { file: 'a.ts', text: solution },
-    [],
-  );
-  t.match(
-    screenOf(t, problem, solution),
-    /in grant-vote or in start-election.*= request\.from.*= me\.id/s,
-  );
+  const cause = { ...causeIn('grant-vote'), alternative: causeIn('start-election') };
+  const source = { file: 'a.ts', text: solution };
+
+  const problem = renderProblem(buildDiagnostic(voting, { shortest: missedGoal, cause }, source));
+
+  assertExcerptsAreFrom(t, problem, solution);
+  // "The cause is in grant-vote or in start-election." Then come the lines in which they set
+  // votedFor: `me.votedFor = request.from;` and `me.votedFor = me.id;`.
+  t.match(drawScreen(problem), /in grant-vote or in start-election.*= request\.from.*= me\.id/s);
   t.end();
 });
 
-test('a missed goal without a cause tells what stands still', (t) => {
+test('a missed goal without a known cause shows where the cluster is stuck, and no code', (t) => {
   const standstill = {
     says: 'A asks 9 times.',
     facts: [{ step: 2, says: 'B refuses' }],
     stuck: [],
   };
-  t.deepEqual(problemOf(voting, { shortest: { ...miss, standstill } }, undefined, []), {
+  const shortest = { ...missedGoal, standstill };
+
+  const problem = renderProblem(buildDiagnostic(voting, { shortest }));
+
+  t.deepEqual(problem, {
     says: 'Nobody leads. A is candidate.',
     facts: ['A asks 9 times.'],
     code: [],
@@ -146,35 +193,64 @@ test('a missed goal without a cause tells what stands still', (t) => {
   t.end();
 });
 
-test('a missing guard comes with the values that it would read, and its name only in the answer', async (t) => {
-  const guard = 'the reply is from the current term';
-  const text = solution.replace(RegExp(`'${guard}': .*`), '');
-  const problem = await problemIn(text);
-  const screen = screenOf(t, problem, text).replace(/\s+/g, ' ');
-  const [, ofReply, ofNode] =
+test('for a missing condition, the values are shown, but only the answer names it', async (t) => {
+  // Without this condition, count-vote counts votes from earlier terms.
+  const condition = 'the reply is from the current term';
+  const text = solution.replace(RegExp(`'${condition}': .*`), '');
+
+  const problem = await findProblem(text);
+  const screen = drawScreen(problem).replace(/\s+/g, ' ');
+
+  assertExcerptsAreFrom(t, problem, text);
+  // The marked step has the form "▶ … RequestVoteReply from …: term <n> … currentTerm <n>".
+  const [, replyTerm, nodeTerm] =
     /▶ .*RequestVoteReply .*?: term (\d+).* currentTerm (\d+)/.exec(screen) ?? [];
-  t.ok(Number(ofReply) < Number(ofNode), 'both terms are there');
-  for (const secret of [guard, 'What must hold'])
-    t.deepEqual([screen.includes(secret), problem.answer.join().includes(secret)], [false, true]);
+  t.ok(Number(replyTerm) < Number(nodeTerm), "the screen has the reply's term and the node's");
+  for (const spoiler of [condition, 'What must hold']) {
+    t.deepEqual(
+      [screen.includes(spoiler), problem.answer.join().includes(spoiler)],
+      [false, true],
+      `"${spoiler}" is not on the screen, but in the answer`,
+    );
+  }
 });
 
-test('a stall is blamed on the step that causes it, and only the answer has what ours does', async (t) => {
+test('for a missing no-op, the facts show the election, and only the answer has the fix', async (t) => {
+  // Without the line that appends a no-op, a new leader never commits the entries that it inherits.
   const chapter = assignmentNamed('06-partitions');
   const text = solutionText(chapter).replace(/me\.log = .*noOp.*/, '');
-  const { says, facts, answer } = await problemIn(text, chapter);
+
+  const { says, facts, answer } = await findProblem(text, chapter);
+
+  // `says` names the leader that is stuck: "… The leader C has …".
   const [, leader] = /\. The leader (\w) has/.exec(says) ?? [];
+  // the rule sees C with peers [A, B], currentTerm 2, log [t1 x=1], commitIndex 0, nextIndex {}
+  // afterward, log is still [t1 x=1]
   t.match(facts.join('\n'), RegExp(`sees ${leader} with .*commitIndex 0.*\n.*log is still \\[t1 `));
   t.deepEqual(
-    [facts, answer].map((each) => /ours appends/.test(each.join())),
+    [facts, answer].map((lines) => /ours appends/.test(lines.join())),
     [false, true],
+    'what our rule appends is not in the facts, but in the answer',
   );
 });
 
-test("of a rule with a task, only the student's own condition is shown", async (t) => {
+test("the facts report the conditions that the student wrote, and not the exercise's own", async (t) => {
+  // In count-vote, the student has replaced the check of the term, and has named another condition
+  // differently. 'is still a candidate' comes with the exercise.
   const text = solution
     .replace(/'the reply is from the current term': .*/, "'it counts': () => true,")
     .replace("'the vote was granted'", "'is a yes'");
-  const screen = await judged(t, text);
+
+  const problem = await findProblem(text);
+  const screen = drawScreen(problem);
+
+  assertExcerptsAreFrom(t, problem, text);
+  // your 'it counts' is true
+  // your 'is a yes' is true: RequestVoteReply.voteGranted is true
+  //  107 │ 'it counts': () => true,
   t.match(screen, /your 'it counts' is true.*your 'is a yes' is true.*'it counts': \(\) => true/s);
-  t.ok(text.includes('is still a candidate') && !screen.includes("your 'is still a candidate'"));
+  t.ok(
+    text.includes('is still a candidate') && !screen.includes("your 'is still a candidate'"),
+    "the condition that comes with the exercise is not called the student's",
+  );
 });

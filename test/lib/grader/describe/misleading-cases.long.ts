@@ -1,4 +1,6 @@
-// Mistakes whose first symptom points away from their cause get a verdict that points to it.
+// The first symptom of some mistakes points away from their cause. Each test plants such a mistake
+// in a correct node, and checks that the grader's explanation points to the real cause. An attack
+// is a scripted run that exposes a mistake in one rule.
 
 import test from 'tape';
 import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
@@ -17,101 +19,157 @@ import { student } from '../../../chapters/attacks/students/03-voting.ts';
 
 const voting = assignmentNamed('03-voting');
 
-/** What `grade` prints, and the facts that `watch` has for the worst failure and the first lost attack. */
-function read(results) {
+/** Collects the texts that a student can read about these results. */
+function collectTexts(results) {
   const { verdict, details, problem } = results.find(({ isMain }) => isMain);
-  const lost = results.flatMap(({ attacks = [] }) => attacks).find((each) => each.problem);
-  const [facts, attack] = [problem, lost?.problem].map((each) => each?.facts.join('\n'));
+  const attacks = results.flatMap((result) => result.attacks ?? []);
+  const lostAttack = attacks.find((attack) => attack.problem);
+  const notes = JSON.stringify(results.map((result) => result.notes));
   return {
-    steps: layOutSteps(problem.steps ?? [], 80).join('\n'),
+    // What `grade` prints about the worst failure, without and with the notes on all tests.
     full: `${verdict}\n${details}`,
-    facts,
-    attack,
-    all: JSON.stringify(results.map(({ notes }) => notes)) + verdict + details,
+    fullWithNotes: notes + verdict + details,
+    // What `watch` shows about the worst failure, and about the first lost attack.
+    steps: layOutSteps(problem.steps ?? [], 80).join('\n'),
+    facts: problem.facts.join('\n'),
+    attackFacts: lostAttack?.problem.facts.join('\n'),
   };
 }
 
-async function gradeVoting(code, edit = (text: string) => text) {
-  const text = edit(writeExercise(voting, { ...student(() => true), ...code }));
+/**
+ * Grades a correct exercise for chapter 3 with two kinds of changes. `codeByRule` has other code
+ * for the todos of some rules, in order. `edit` then changes the text of the whole file.
+ */
+async function gradeVotingExercise(codeByRule, edit = (text: string) => text) {
+  const correctCode = student(() => true);
+  const text = edit(writeExercise(voting, { ...correctCode, ...codeByRule }));
   const file = `${createFolderWith({ 'exercise.ts': text })}/exercise.ts`;
-  const [{ submitted }] = (
-    await openSubmissionAtPath(file, { chapters: [voting] })
-  ).exercises.values();
+  const { exercises } = await openSubmissionAtPath(file, { chapters: [voting] });
+  const [{ submitted }] = exercises.values();
+
   const job = { kind: 'runs', chapter: voting.name, seed: 1, submitted, skipsSandbox: true };
-  return read((await judgeJob(job)).results);
+  const { results } = await judgeJob(job);
+  return collectTexts(results);
 }
 
-const gradeSteps = (step) =>
-  read(assessNode(voting, { init: voting.node.init, step }, 1).explained().results);
+/** Grades a node for chapter 3 that has this `step` function. */
+function gradeVotingStep(step) {
+  const { results } = assessNode(voting, { init: voting.node.init, step }, 1).explained();
+  return collectTexts(results);
+}
 
-const grant = `act.restartElectionTimer(); me.votedFor = request.from;
+/** Grades a node with only the runs of one script. */
+function gradeWithScript(assignment, node, scriptName: string) {
+  const plans = planRuns(assignment, 1).filter(({ script }) => script.name === scriptName);
+  const { results } = assessNode(assignment, node, 1, { plans }).explained();
+  return collectTexts(results);
+}
+
+/** The correct action of the rule grant-vote. */
+const grantVote = `act.restartElectionTimer(); me.votedFor = request.from;
   act.reply({ type: 'RequestVoteReply', term: me.currentTerm, voteGranted: true })`;
 
-test('a vote with an old term is told as a wrong reply, not as a vote in that term', (t) => {
-  const { full } = gradeSteps((before, event) => {
+test('a vote that carries an old term is called a wrong reply, not a vote in that term', (t) => {
+  // A granted vote carries the term that the voter had before it adopted the candidate's.
+  function stepWithOldTerm(before, event) {
     const { state, effects } = voting.node.step(before, event);
-    const backdate = (each) =>
-      each.message?.voteGranted
-        ? { ...each, message: { ...each.message, term: before.currentTerm } }
-        : each;
+    const backdate = (effect) =>
+      effect.message?.voteGranted
+        ? { ...effect, message: { ...effect.message, term: before.currentTerm } }
+        : effect;
     return { state, effects: effects.map(backdate) };
-  });
+  }
+
+  const { full } = gradeVotingStep(stepWithOldTerm);
+
+  // The first line is "In step 3, B is in term 1, but B replies to A with term 0."
   t.match(full, /^.*\nThat breaks "A reply tells the current term"/);
+  // "… A votes for B in term 2, with a RequestVoteReply that carries term 1."
   t.match(full, /with a RequestVoteReply that carries term \d/);
   t.end();
 });
 
-test('a throw shows the message that led to it, also if a timer comes between', (t) => {
-  for (const type of ['RequestVoteReply', 'HeartbeatTimeout']) {
-    const { full, steps } = gradeSteps((state, event) => {
-      if (event.type === type) throw new Error('oops');
+test('a throw is shown with the message that led to it, even if a timer comes between', (t) => {
+  // A RequestVoteReply leads to a HeartbeatTimeout, too, because it makes the node a leader.
+  for (const throwsAt of ['RequestVoteReply', 'HeartbeatTimeout']) {
+    const { full, steps } = gradeVotingStep((state, event) => {
+      if (event.type === throwsAt) throw new Error('oops');
       return voting.node.step(state, event);
     });
-    for (const said of [full, steps]) t.match(said, /RequestVoteReply from/);
+
+    t.match(full, /RequestVoteReply from/, throwsAt);
+    t.match(steps, /RequestVoteReply from/, throwsAt);
   }
   t.end();
 });
 
-test('a votedFor that is left over is not blamed on a timer', async (t) => {
-  const { full, all } = await gradeVoting({
+test('a votedFor that is left from an older term is blamed on its rule, not on a timer', async (t) => {
+  // adopt-newer-term doesn't clear votedFor, and grant-vote goes by a field of its own instead. So
+  // the node seems to have voted in the new term without resetting its election timer.
+  const condition = "me.role === 'follower' && me.votedIn !== request.term";
+  const action = `me.votedIn = request.term; ${grantVote}`;
+
+  const { full, fullWithNotes } = await gradeVotingExercise({
     'adopt-newer-term': [''],
-    'grant-vote': [
-      "me.role === 'follower' && me.votedIn !== request.term",
-      `me.votedIn = request.term; ${grant}`,
-    ],
+    'grant-vote': [condition, action],
   });
-  t.match(full, /adopt-newer-term/);
+
+  t.match(full, /The cause is in adopt-newer-term/);
+  // "In step 5, B has votedFor B in term 2."
   t.match(full, /step \d+, . has votedFor . in term/);
-  t.doesNotMatch(all, /does not reset|A voter resets/);
+  // These would come from the check "A voter resets its election timer".
+  t.doesNotMatch(fullWithNotes, /does not reset|A voter resets/);
 });
 
-test('a variable outside of the state is pointed out', async (t) => {
-  const code = { 'grant-vote': ['!voted', `voted = true; ${grant}`] };
-  const { steps: _, ...said } = await gradeVoting(code, (text) => `let voted = false;\n${text}`);
-  for (const each of Object.values(said))
-    t.match(each, /voted \(line 1\).*Keep each node's state in `me`/);
-  const warns = (body: string) =>
+test('a vote that is kept in a global variable gets a warning in every explanation', async (t) => {
+  const condition = '!voted';
+  const action = `voted = true; ${grantVote}`;
+  const declareVariable = (text) => `let voted = false;\n${text}`;
+
+  const texts = await gradeVotingExercise({ 'grant-vote': [condition, action] }, declareVariable);
+
+  // "The variable voted (line 1) is shared by all nodes and all runs. Keep each node's state in
+  // `me` instead."
+  for (const name of ['full', 'facts', 'attackFacts', 'fullWithNotes']) {
+    t.match(texts[name], /voted \(line 1\).*Keep each node's state in `me`/, name);
+  }
+});
+
+test('a global variable gets a warning only if a rule changes it', (t) => {
+  // The `x.push(1)` outside of the rule only sets up the variable, so it doesn't count.
+  const warningFor = (action: string) =>
     describeSharedVariable({
       file: 'a.ts',
-      text: `let x = []; x.push(1); rule({ then(me) { ${body} } });`,
+      text: `let x = []; x.push(1); rule({ then(me) { ${action} } });`,
     });
-  for (const body of ['x.push(1)', 'x[me.id] = 1', 'x++', '--x']) t.ok(warns(body), body);
-  for (const body of ['me.x = x', 'let x; x = 1', 'x.includes(1)']) t.notOk(warns(body), body);
+  const changingActions = ['x.push(1)', 'x[me.id] = 1', 'x++', '--x'];
+  const harmlessActions = ['me.x = x', 'let x; x = 1', 'x.includes(1)'];
+
+  for (const action of changingActions) t.ok(warningFor(action), action);
+  for (const action of harmlessActions) t.notOk(warningFor(action), action);
+  t.end();
 });
 
-test('a guard in an action is blamed where it drops a vote, with the field that it reads', async (t) => {
-  const guarded = `me.seen ??= [];
+test('if an early return in an action drops a vote, the facts have the field it tests', async (t) => {
+  // The correct action of count-vote only adds to votesGranted. This one skips voters that it has
+  // seen, but never clears `seen`, so it drops their votes in later elections.
+  const actionWithGuard = `me.seen ??= [];
     if (me.seen.includes(reply.from)) return;
     me.seen = [...me.seen, reply.from];
     me.votesGranted = [...me.votesGranted, reply.from];`;
-  const { facts } = await gradeVoting({}, (text) =>
-    text.replace(/me\.votesGranted = .*reply\.from.*/, guarded),
-  );
+  const replaceAction = (text) =>
+    text.replace(/me\.votesGranted = .*reply\.from.*/, actionWithGuard);
+
+  const { facts } = await gradeVotingExercise({}, replaceAction);
+
+  // "the rule sees D with currentTerm 7, votesGranted [D, C], seen [B, C]"
   t.match(facts, /the rule sees .*seen /);
-  t.match(facts, /votesGranted is still/);
+  t.match(facts, /afterward, votesGranted is still/);
 });
 
-test('a leader that never commits is not said to wait for a command', (t) => {
+test('a leader that is stuck behind entries of an older term is told just that', (t) => {
+  // The correct rule commits older entries along with one of the leader's own term. This one does
+  // nothing if the first uncommitted entry is older, so a new command would not help either.
   const chapter = assignmentNamed('06-partitions');
   const node = chapter.node.edited('advance-commit-index', (rule) => ({
     ...rule,
@@ -119,30 +177,28 @@ test('a leader that never commits is not said to wait for a command', (t) => {
       if (me.log.termAt(me.commitIndex + 1) === me.currentTerm) rule.then(me, ...rest);
     },
   }));
-  const plans = planRuns(chapter, 1).filter(({ script }) => script.name === 'inherited-entries');
-  const { full } = read(assessNode(chapter, node, 1, { plans }).explained().results);
+
+  const { full } = gradeWithScript(chapter, node, 'inherited-entries');
+
   t.match(full, /A new leader does not commit the entries that it inherits\./);
   t.end();
 });
 
-test('a note says what our lesson does, and not just the name of a check', (t) => {
+test("a note on a harmless difference says what our lesson does, not just a check's name", (t) => {
   const failure = { harm: appliesAtOnce.harm, check: appliesAtOnce, violation: { paper: '§5.3' } };
-  t.match(
-    describeUnchargedFailure(failure),
-    /apply-committed finishes all of its work in one step/,
-  );
+
+  const note = describeUnchargedFailure(failure);
+
+  t.match(note, /apply-committed finishes all of its work in one step/);
   t.end();
 });
 
-/** The results of one script for Figure 2 with an edit. */
-function gradeFigure2(name: string, edit) {
-  const assignment = assignmentNamed('figure-2');
-  const plans = planRuns(assignment, 1).filter(({ script }) => script.name === name);
-  return assessNode(assignment, figure2With(edit), 1, { plans }).explained({}).results;
-}
-
 test('a command that is in every log is said to be unapplied, and not to be missing', (t) => {
-  const edit = ['Math.max(node.commitIndex, committed)', '0'];
-  t.match(read(gradeFigure2('replicates', edit)).full, /A node never applies a command\./);
+  // A follower's commitIndex stays 0, instead of following the leader's.
+  const node = figure2With(['Math.max(node.commitIndex, committed)', '0']);
+
+  const { full } = gradeWithScript(assignmentNamed('figure-2'), node, 'replicates');
+
+  t.match(full, /A node never applies a command\./);
   t.end();
 });

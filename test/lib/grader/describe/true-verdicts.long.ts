@@ -1,4 +1,5 @@
-// A verdict's account of a known mistake agrees with its run.
+// The grader's explanation of a failure must agree with what happened in the run. Each test grades
+// a known bug from test/bugs for which a simpler explanation would be false.
 
 import test from 'tape';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
@@ -7,60 +8,90 @@ import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { recordOf } from '../../../bugs/results.ts';
 
-const hidden = () => undefined;
-
-function verdictOn(name: string, rulesOf?: typeof hidden): string {
-  const bug = bugs.find((each) => each.name === name);
+/**
+ * Grades a known bug with only the runs that are known to expose it (its witnesses), and returns
+ * the explanation. With `hidesRules`, the grader can't look into the node's rules, as with a
+ * program in another language.
+ */
+function explainBug(name: string, { hidesRules = false } = {}): string {
+  const bug = bugs.find((candidate) => candidate.name === name);
   const { assignment, verdict } = graded(bug, 1, recordOf(bug).witnesses);
-  const diagnosis = diagnoseWorstFailure(assignment, bug.node, verdict, rulesOf);
+
+  const getRules = hidesRules ? () => undefined : undefined;
+  const diagnosis = diagnoseWorstFailure(assignment, bug.node, verdict, getRules);
   const main = buildTestResults(assignment, verdict, { diagnosis }).find(({ isMain }) => isMain);
   return `${main.verdict}\n${main.details}`;
 }
 
-test('a stalled election is told by the candidate that should have won', (t) => {
-  const said = verdictOn('both-last-term-and-length-compared', hidden);
-  const [, voter, candidate] = /(\w) could vote for (\w)/.exec(said);
-  t.match(said, RegExp(`${voter} receives RequestVote from ${candidate} \\d+ times`));
+test('a stalled election is explained by the requests of the candidate that should win', (t) => {
+  // This voter demands a log that is at least as long as its own, even if it ends in a newer term.
+  const explanation = explainBug('both-last-term-and-length-compared', { hidesRules: true });
+
+  // "A could vote for B … From step 46 on, A receives RequestVote from B 26 times, …"
+  const [, voter, candidate] = /(\w) could vote for (\w)/.exec(explanation);
+  t.match(explanation, RegExp(`${voter} receives RequestVote from ${candidate} \\d+ times`));
   t.end();
 });
 
-test('a commit that ends a joint configuration is counted by both of its groups', (t) => {
-  t.match(
-    verdictOn('joint-as-one-group', hidden),
-    /in the joint configuration, \d of the voters A B C D E/,
-  );
+test('a commit that ends a joint configuration is still counted by that configuration', (t) => {
+  // This node takes one majority of all voters together, instead of one in each group.
+  const explanation = explainBug('joint-as-one-group', { hidesRules: true });
+
+  // "in the joint configuration, 3 of the voters A B C D E and 1 of A B C ever stored the entry"
+  t.match(explanation, /in the joint configuration, \d of the voters A B C D E/);
   t.end();
 });
 
 test('a command that is applied too late is not said to be applied twice', (t) => {
+  // This node skips a client's command only if it has the latest number, and not a lower one.
+  const explanation = explainBug('only-the-same-number-is-known', { hidesRules: true });
+
+  // "… should produce k0=Ben1 (entry 4 is Ben #5 after #6), but …". Nothing follows on that line.
   t.match(
-    verdictOn('only-the-same-number-is-known', hidden),
+    explanation,
     /should produce k0=Ben1 \(entry \d+ is Ben #5 after #6\), but the state machine of . holds k0=Ben5\.\n/,
   );
   t.end();
 });
 
-test('a difference is one at the end of the step, whichever rule does the work', (t) => {
+test('a follower that deletes a matching entry is told that ours ends the step with it', (t) => {
+  // This follower deletes all entries after prevLogIndex, even without a conflict.
+  const explanation = explainBug('always-cut-after-prev');
+
+  // C deletes its entries from index 2 on, although nothing conflicts.
+  // …
+  //   you deleted entry 2; ours keeps entry 2
+  t.match(explanation, /from index 2 on[^]*you deleted entry 2; ours keeps entry 2/);
+  t.end();
+});
+
+test('a follower that installs an old snapshot is told how its state differs from ours', (t) => {
+  // This node lacks the rule skip-old-snapshot. It sends the same reply from another rule, so the
+  // reply is not a difference.
+  const explanation = explainBug('older-snapshot-installed');
+
+  // ▶ 18  C  gets    InstallSnapshot from A (a copy of step 11): term 2, …
+  //   afterward, commitIndex is 4; with ours, it is 5
   t.match(
-    verdictOn('always-cut-after-prev'),
-    /from index 2 on[^]*you deleted entry 2; ours keeps entry 2/,
-  );
-  // The node sends the same reply as our skip-old-snapshot, but from another rule.
-  t.match(
-    verdictOn('older-snapshot-installed'),
+    explanation,
     /from A \(a copy of step \d+\)[^]*\n {2}afterward, commitIndex is 4; with ours, it is 5/,
   );
   t.end();
 });
 
-test('a crash between two writes is told, and a short log is not called a wrong entry', (t) => {
-  const said = verdictOn('snapshot-first-without-recovery');
+test('a crash between two writes is explained by the short log and the order of the writes', (t) => {
+  // This follower writes a snapshot and then its log, and a restart doesn't finish the job.
+  const explanation = explainBug('snapshot-first-without-recovery');
+
+  // "In step 24, C restarts with a snapshot …"
   t.match(
-    said,
+    explanation,
     /^In step \d+, C restarts with a snapshot up to index 4, but its log ends at index 1\.\nThat breaks "The log continues after the snapshot"/,
   );
+  //          crashes  midway
+  //   yours persists snapshot, and then log; ours persists log and snapshot in one write
   t.match(
-    said,
+    explanation,
     /crashes +midway\n.*snapshot, and then log; ours persists log and snapshot in one write\n\nThe risk/,
   );
   t.end();

@@ -1,4 +1,7 @@
-// The verdicts on nodes that get the replies they need, and still make no progress. Each mistake is from a public bug report.
+// What the grader tells a student whose node gets the replies it needs, but makes no progress. Each
+// mistake is from a public bug report. An explanation has one sentence (`verdict`), and `details`
+// that list steps of the run, with ▶ at the suspects. A design is a set of valid choices for
+// implementing Raft, from which `nodeWith` builds a correct node.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -13,19 +16,24 @@ import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 
-/** What a student reads after the runs with this name, and whether the marked step is one that the correct node takes differently. */
-function verdictOn(assignment, faulty, correct, run: RegExp) {
-  const plans = planRuns(assignment, 1).filter(({ script, seed }) =>
-    run.test(`${script.name} ${seed}`),
-  );
-  const { results, diagnosis } = assessNode(assignment, faulty, 1, {
-    plans,
-    stopsAtFailure: true,
-  }).explained();
+/** Returns the assignment's runs with these names, each of the form "<script> <seed>". */
+const selectPlans = (assignment, runNames: string[]) =>
+  planRuns(assignment, 1).filter(({ script, seed }) => runNames.includes(`${script.name} ${seed}`));
+
+/**
+ * Grades the faulty node with a single run, which is known to expose it. `isRightStep` tells
+ * whether the correct node would act differently in a marked step.
+ */
+function explainFailure({ assignment, faulty, correct, runName }) {
+  const plans = selectPlans(assignment, [runName]);
+  const assessment = assessNode(assignment, faulty, 1, { plans, stopsAtFailure: true });
+  const { results, diagnosis } = assessment.explained();
+
   const { verdict, details } = results.find(({ isMain }) => isMain);
   return { verdict, details, isRightStep: marksRightStep(diagnosis, faulty, correct) };
 }
 
+/** The paper's design with one more feature, and these choices for it. */
 const designWith = (feature, choices) => ({
   ...hosts['as-in-the-paper'],
   features: [feature],
@@ -34,6 +42,8 @@ const designWith = (feature, choices) => ({
 });
 
 test('a leader that takes rejections for silence is told how many it has received', (t) => {
+  // With CheckQuorum, a leader steps down if too many followers are silent. Any reply ends a
+  // follower's `silence` in the correct node, but only a success does in the faulty one.
   const design = designWith('check-quorum', { checksQuorumAt: 'electionTimeout', noOp: 'applied' });
   const correct = nodeWith(design);
   const faulty = {
@@ -44,21 +54,31 @@ test('a leader that takes rejections for silence is told how many it has receive
       return { state: isRejection ? { ...state, silence: before.silence } : state, effects };
     },
   };
-  const { verdict, details } = verdictOn(
-    assignmentFor(design),
+
+  const { verdict, details } = explainFailure({
+    assignment: assignmentFor(design),
     faulty,
     correct,
-    /^storms-with-restarts 15$/,
-  );
+    runName: 'storms-with-restarts 15',
+  });
+
+  // "In step 364, the leader B has replies from C and 9 rejections from D to the requests that it
+  // has sent since step 312, when it started its election timer, but B steps down, although B, C,
+  // and D are a majority."
   t.match(
     verdict,
     /the leader (\w) has .*\d+ rejections from .* election timer, but \1 steps down, although .* are a majority\.$/,
   );
+  // With CheckQuorum, a leader steps down only if it cannot reach a majority. …
+  // ▶ 364  B  gets    election timeout
+  //           sets    role leader → follower, …
   t.match(details, /CheckQuorum[^]*▶ +\d+ +\w +gets +election timeout\n.*role leader → follower/);
   t.end();
 });
 
 test('a node that drops a pre-vote from an older term is shown that pre-vote', (t) => {
+  // In this design, a voter replies with its own term, which may be older than the candidate's. The
+  // faulty node ignores every PreVote and PreVoteReply from an older term.
   const design = designWith('prevote', { preVoteType: 'PreVote', preVoteTerm: 'current' });
   const correct = nodeWith(design);
   const faulty = {
@@ -68,59 +88,83 @@ test('a node that drops a pre-vote from an older term is shown that pre-vote', (
         ? { state, effects: [] }
         : correct.step(state, event),
   };
-  const { verdict, details, isRightStep } = verdictOn(
-    assignmentFor(design),
+
+  const { verdict, details, isRightStep } = explainFailure({
+    assignment: assignmentFor(design),
     faulty,
     correct,
-    /^scattered-terms 0$/,
-  );
+    runName: 'scattered-terms 0',
+  });
+
+  // "In step 60, D, in term 1, is granted a pre-vote by B, which was in term 0, but D does not
+  // start an election, despite pre-votes from a majority (B, C, and D)."
   t.match(
     verdict,
     /(\w), in term \d+, is granted a pre-vote by \w, which was in term 0.* \1 does not start an election, despite pre-votes from a majority \(.*\)\.$/,
   );
+  // ▶ 57  B  gets   PreVote from D: term 1, …
+  // ▶ 60  D  gets   PreVoteReply from B: term 0, voteGranted true, …
   t.match(details, /▶.*gets +PreVote from[^]*▶.*gets +PreVoteReply from/, 'both sides are marked');
-  t.ok(isRightStep);
+  t.ok(isRightStep, 'a marked step is faulty');
   t.end();
 });
 
 test('a leader whose sending undoes its backoff is not told that it never goes back', (t) => {
+  // After a rejection, this leader lowers nextIndex by one and sends again. But sending puts
+  // nextIndex back at the end of the log, so it never gets back further than one entry.
   const faulty = figure2With(
+    // Each request moves nextIndex past the end of the log, which the correct node never does.
     [
       'const prevLogIndex = (node.nextIndex[peer] ?? 1) - 1;',
       '$& node.nextIndex = { ...node.nextIndex, [peer]: node.log.length + 1 };',
     ],
+    // A rejection counts even if it is not for the current nextIndex.
     [
       'node.nextIndex[from] === prevLogIndex + 1 && prevLogIndex > known',
       'node.nextIndex[from] > known + 1',
     ],
+    // The leader goes back from nextIndex, instead of from the index that was rejected.
     ['[from]: prevLogIndex }', '[from]: node.nextIndex[from] - 1 }'],
   );
-  const { verdict, isRightStep } = verdictOn(
-    assignmentNamed('figure-2'),
+
+  const { verdict, isRightStep } = explainFailure({
+    assignment: assignmentNamed('figure-2'),
     faulty,
-    figure2With(),
-    /^recovery 0$/,
-  );
-  const [, sent, next] =
+    correct: figure2With(),
+    runName: 'recovery 0',
+  });
+
+  const [, prevLogIndex, nextIndex] =
     /only repeated earlier requests\. \w sends prevLogIndex (\d+), and ends the step with nextIndex (\d+) for \w, the same as before\.$/.exec(
       verdict,
     ) ?? [];
-  t.equal(next - sent, 2, 'the request goes back by one entry, and nextIndex does not');
-  t.ok(isRightStep);
+  // The two would differ by 1 if nextIndex had gone back along with the request.
+  t.equal(
+    nextIndex - prevLogIndex,
+    2,
+    'the request goes back by one entry, and nextIndex does not',
+  );
+  t.ok(isRightStep, 'a marked step is faulty');
   t.end();
 });
 
-test('correct designs heed every majority', (t) => {
-  for (let seed = 0; seed < 3; seed++) {
-    const design = designOf(seed, ['check-quorum', 'prevote']);
-    const plans = planRuns(assignmentFor(design), 1).filter(({ script, seed }) =>
-      /^((scattered-terms|deaf-leader) 0|storms-with-restarts 15)$/.test(`${script.name} ${seed}`),
-    );
+test('three random correct designs pass the checks that a node heeds a majority', (t) => {
+  const runNames = ['scattered-terms 0', 'deaf-leader 0', 'storms-with-restarts 15'];
+  const checks = Object.values(majorities);
+
+  for (let designSeed = 0; designSeed < 3; designSeed++) {
+    const design = designOf(designSeed, ['check-quorum', 'prevote']);
+    const plans = selectPlans(assignmentFor(design), runNames);
+
     const problems = plans.map(
-      (plan) =>
-        playTrial(plan.script, nodeWith(design), plan.seed, Object.values(majorities), {}).problem,
+      ({ script, seed }) => playTrial(script, nodeWith(design), seed, checks, {}).problem,
     );
-    t.deepEqual(problems, [undefined, undefined, undefined], `design ${seed}`);
+
+    t.deepEqual(
+      problems,
+      [undefined, undefined, undefined],
+      `design ${designSeed} has no problem in any of the three runs`,
+    );
   }
   t.end();
 });
