@@ -37,10 +37,11 @@ const fromAnn = (command, sequence) => ({ command, client: 'ann', sequence });
 
 /**
  * Ann sends a command, and then `count` other clients do, which may push her session out of the
- * store. After that, two commands arrive with sequence numbers that she has already used.
+ * store. After that, she repeats her sequence number, and then sends an older one. The last command
+ * is from `registeredClient`, which is refused unless it has a session.
  */
 function* crowdOutAnn(count) {
-  // A session keeps only the hash of a result that is longer than 64 bytes.
+  // After `useLimitsCommand`, a session keeps only the hash of a result of more than 64 bytes.
   yield fromAnn(`long=${'v'.repeat(65)}`, count);
   for (let number = 0; number < count; number++) {
     yield { command: `x=${number} if x=${number - 1}`, client: `c${number}`, sequence: count };

@@ -1,6 +1,7 @@
 // Grades a class in which hostile submissions are mixed with honest ones. The hostile ones try to
 // hang the grader, leave its sandbox, or get points that they did not earn; ../cli/hostile.ts has
-// their code. They must get no points, and everybody else must get what they would get alone.
+// their code. They must get no points, except for three correct programs that only attack the
+// compiler. Everybody else must get what they would get alone.
 
 import { execFileSync } from 'node:child_process';
 import {

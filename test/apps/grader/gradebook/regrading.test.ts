@@ -36,7 +36,8 @@ import { createFolderWith, zipFiles } from '../handed-in.ts';
 /**
  * Workers that run no node. Their verdict is a checksum of the seed, the course's helper.ts, and
  * the student's files, so a stale result differs from a fresh one. So may its points, because an
- * odd checksum passes the test `safety`.
+ * odd checksum passes the test `safety`. A first grading without --seed picks a random seed, so its
+ * points vary from run to run.
  */
 const checksumWorkers = Object.assign(new Workers(0), {
   async run({ kind, chapter, seed, submitted, suite }) {

@@ -92,7 +92,8 @@ test('a tar file with too many bytes or too many files is refused', async (t) =>
 
   // "The archive a.tgz exceeds the limit of 0.004 MB when unpacked."
   t.match(tooLarge, /exceeds the limit of \S+ MB when unpacked/);
-  t.match(tooMany, /exceeds the limit of 2 files/, 'the link counts, too');
+  // The archive has four entries: the two files, the link, and the top folder.
+  t.match(tooMany, /exceeds the limit of 2 files/);
 });
 
 test("a file in a tar file's node_modules is not kept in memory, but can be read", async (t) => {
