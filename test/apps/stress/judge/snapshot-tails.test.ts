@@ -152,6 +152,7 @@ test('a candidate with its old log is not accused if its request may predate the
 });
 
 test('a candidate with its old log is not accused if it got only one chunk of the snapshot', (t) => {
+  // The judge doesn't read these fields. It waits for a report of an installation, and none comes.
   const run = offerSnapshot({ offset: 0, done: false });
   acceptHeartbeat(run);
 

@@ -197,7 +197,7 @@ test('the verdict says "Solved" only once nothing is left to check or to fix', (
   t.equal(headline({ remaining: ['tests'] }), 'Nothing wrong so far.');
   t.match(headline({ remaining: ['nextChapter'], nextChapter: 6 }), /in our solution to chapter 6/);
 
-  // Two kinds of type error keep an exercise unsolved.
+  // Like a syntax error, these two kinds of compiler error keep an exercise unsolved.
   const misspelling = { kind: 'misspelling' };
   const strayField = { kind: 'strayField' };
   t.match(headline({ typeErrors: [misspelling] }), /^Not solved yet: a name is misspelled/);
