@@ -1,4 +1,6 @@
-// The captions of the stage, on real runs.
+// The captions that tell a reader what has happened in a run: the outcome of one step, the
+// consequence of a change for the cluster, and the text of a turning point (a step with a title).
+// A world is the cluster's state, and a moment is a step with the worlds before and after it.
 
 import test from 'tape';
 import { isNo } from '../../../../lib/meaning/messages.ts';
@@ -17,87 +19,116 @@ import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import { describeSetupSteps } from '../../../../lib/presentation/narrator/setup.ts';
 import { listTraceMoments } from '../../../../lib/presentation/moment/moment.ts';
 import { deriveTurningPoints } from '../../../../lib/presentation/narrator/turning-points.ts';
-import { traceOf } from '../../../support.ts';
+import { chapterNamed, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-let captions;
-const told = () =>
-  (captions ??= chapters.flatMap((chapter) =>
+let narratedSteps;
+
+/** Every step of every chapter's scenarios, with its caption (`says`). It is built only once. */
+function narrateAllSteps() {
+  narratedSteps ??= chapters.flatMap((chapter) =>
     chapter.scenarios.flatMap((scenario) => {
       const played = playLiveRun(createLiveRun(chapter, scenario));
-      return played.trace.steps.map((record, place) => {
-        const moment = played.moments[place + 1];
+      return played.trace.steps.map((record, index) => {
+        const moment = played.moments[index + 1];
         return { scenario, record, moment, says: narrateStep(moment).outcome };
       });
     }),
-  ));
+  );
+  return narratedSteps;
+}
 
-function fiveWithLeader() {
+const listAllCaptions = () => narrateAllSteps().map(({ says }) => says);
+
+/** Runs five nodes for long enough to elect a leader. */
+function startFiveNodes() {
   const simulation = new Simulation({ node: persistence, rules: persistence.rules, size: 5 });
   simulation.advance(590);
   const { states } = worldOf(simulation.run.cluster);
   const leader = Object.values(states).find(({ role }) => role === 'leader').id;
-  return { simulation, leader, others: Object.keys(states).filter((id) => id !== leader) };
+  return { simulation, leader, followers: Object.keys(states).filter((id) => id !== leader) };
 }
 
-test('a field that belongs to another type of message rejects nothing', (t) => {
-  const unused = { success: false, voteGranted: false };
-  t.notOk(isNo({ ...unused, type: 'AppendEntriesReply', success: true }));
-  t.notOk(isNo({ ...unused, type: 'RequestVoteReply', voteGranted: true }));
-  t.notOk(isNo({ ...unused, type: 'AppendEntries' }));
-  t.ok(isNo({ ...unused, type: 'RequestVoteReply', success: true }));
+test("isNo() reads only the field that belongs to the message's type", (t) => {
+  const bothFalse = { success: false, voteGranted: false };
+
+  t.notOk(isNo({ ...bothFalse, type: 'AppendEntriesReply', success: true }));
+  t.notOk(isNo({ ...bothFalse, type: 'RequestVoteReply', voteGranted: true }));
+  t.notOk(isNo({ ...bothFalse, type: 'AppendEntries' }), 'a request is never a no');
+  t.ok(isNo({ ...bothFalse, type: 'RequestVoteReply', success: true }));
   t.end();
 });
 
-longTest('every rejection in a figure is called one, with its reason', (t) => {
-  const rejections = told().filter(({ record: { effects = [] } }) =>
-    effects.some((each) => each.type === 'send' && isNo(each.message)),
-  );
-  t.ok(rejections.length > 0);
-  t.deepEqual(
-    rejections
-      .map(({ says }) => says)
-      .filter((says) => !/(rejects|refuses|would not vote) [^.]+: /.test(says))
-      .slice(0, 5),
-    [],
-  );
-  t.notOk(told().some(({ says }) => /undefined|null|NaN/.test(says)));
+longTest('the caption of every step that sends a rejection says so, and gives a reason', (t) => {
+  const sendsRejection = ({ record: { effects = [] } }) =>
+    effects.some((effect) => effect.type === 'send' && isNo(effect.message));
+  // "B rejects A's entries: it has no entry 1 of term 1."
+  const rejectionWithReason = /(rejects|refuses|would not vote) [^.]+: /;
+
+  const captions = narrateAllSteps()
+    .filter(sendsRejection)
+    .map(({ says }) => says);
+
+  const unexplained = captions.filter((says) => !rejectionWithReason.test(says));
+  t.ok(captions.length > 0);
+  t.deepEqual(unexplained.slice(0, 5), []);
   t.end();
 });
 
-longTest('the figures tell of elections, commits, replaced entries, and old leaders', (t) => {
-  for (const sentence of [
+longTest('no caption contains undefined, null, or NaN', (t) => {
+  t.notOk(listAllCaptions().some((says) => /undefined|null|NaN/.test(says)));
+  t.end();
+});
+
+longTest('there are captions for elections, commits, conflicts, and rejections', (t) => {
+  const sentences = [
+    // "A becomes leader in term 1. It has 3 of 5 votes, a majority."
     /. becomes leader in term \d\. It has 3 of 5 votes, a majority\./,
     /commits x=1 and answers the client “x=1 is done”\. Now x=1 is on 2 of 3 nodes, a majority\./,
     /the joint configuration is on 1 of 3 old and 2 of 3 new voters\. It needs a majority of each/,
     /conflicted with the leader's, and the leader's log wins/,
     /It led term 1, and steps down because it has seen a newer term\./,
+    // "B rejects A's entries: it has no entry 1 of term 1."
     /rejects .'s entries: it has no entry \d+ of term \d\./,
+    // "B refuses to vote for A: it has already voted for C in term 2."
     /refuses to vote for .: it has already voted for . in term \d\./,
-  ])
+  ];
+
+  const captions = listAllCaptions();
+
+  for (const sentence of sentences) {
     t.ok(
-      told().some(({ says }) => sentence.test(says)),
+      captions.some((says) => sentence.test(says)),
       String(sentence),
     );
+  }
   t.end();
 });
 
-longTest("chapter 5's repairs leave it to Figure 8 whether an old entry is committed", (t) => {
-  const repairs = told().filter(({ scenario }) => scenario.variant?.endsWith('own-term-commits'));
-  t.deepEqual(
-    repairs.map(({ says }) => says).filter((says) => /earlier term|f=10 is on/.test(says)),
-    [],
+longTest("the captions of chapter 5's log repairs don't give away the point of Figure 8", (t) => {
+  // The repairs copy entries of earlier terms. Figure 8 later shows why a majority doesn't commit
+  // those, so the repairs hide majorities with their setting `shows`.
+  const repairSteps = narrateAllSteps().filter(({ scenario }) =>
+    scenario.variant?.endsWith('own-term-commits'),
   );
-  const withMajorities = repairs.map(({ moment }) => narrateStep({ ...moment, shows: {} }).outcome);
-  t.ok(withMajorities.some((says) => says.endsWith('earlier term, so A does not commit it yet.')));
+
+  const captions = repairSteps.map(({ says }) => says);
+  const withoutSetting = repairSteps.map(
+    ({ moment }) => narrateStep({ ...moment, shows: {} }).outcome,
+  );
+
+  const spoilers = captions.filter((says) => /earlier term|f=10 is on/.test(says));
+  t.deepEqual(spoilers, []);
+  t.ok(
+    withoutSetting.some((says) => says.endsWith('earlier term, so A does not commit it yet.')),
+    'without the setting, a caption would give it away',
+  );
   t.end();
 });
 
-longTest('a step is told truly, and without saying anything twice', (t) => {
-  const all = told()
-    .map(({ says }) => says)
-    .join('\n');
-  const right = {
+longTest('steps that are easy to misdescribe get the right words', (t) => {
+  const sentenceByCase = {
+    // "… Now the joint configuration is on 2 of 3 old and 2 of 3 new voters, …"
     'a joint configuration is committed by both of its groups, before the next one is appended':
       /commits the joint configuration and appends the new configuration\. Now the joint configuration is on \d of 3 old and \d of 3 new/,
     'a log that is discarded is no snapshot': /B discards the log up to entry 4\./,
@@ -105,6 +136,7 @@ longTest('a step is told truly, and without saying anything twice', (t) => {
     'two configurations are told apart':
       /appends the new configuration and marks entry 2 as committed\./,
     'only a leader commits': /appends x=1 and marks the no-op as committed\./,
+    // "A would not vote for B: it waits out a timeout first, in case there is a leader."
     'a node that has restarted has heard from nobody':
       /would not vote for .: it waits out a timeout first/,
     'a leader checks its quorum': /stays leader, because it has heard from a quorum/,
@@ -113,131 +145,174 @@ longTest('a step is told truly, and without saying anything twice', (t) => {
     'a restart tells what is forgotten': /has lost its vote for A\./,
     'Paxos chooses a value': /learns that x=1 is chosen\./,
   };
-  for (const [name, sentence] of Object.entries(right)) t.ok(sentence.test(all), name);
-  const wrong = [
-    /\b[01] of \d \w+ have\b|1 of 1/,
-    /(appends|deletes) ([^,.]+),? and (commits|appends) \2[,.]/,
-    /answers [^.]*answers /,
-    /^([A-Z]) (?!majority)[^.]*\. \1 (?!majority)/m,
-  ];
-  for (const sentence of wrong) t.equal(sentence.exec(all)?.[0], undefined);
+
+  const allCaptions = listAllCaptions().join('\n');
+
+  for (const [name, sentence] of Object.entries(sentenceByCase)) {
+    t.ok(sentence.test(allCaptions), name);
+  }
   t.end();
 });
 
-test('without the step before it, a consequence names the node and what it does', (t) => {
-  const run = new Run(chapters[3].node, { nodes: ['A', 'B', 'C'] });
-  const after = (act: () => void) => {
-    const before = worldOf(run.cluster);
-    act();
-    run.settle();
-    return describeConsequence(before, worldOf(run.cluster));
+longTest('no caption repeats itself, or has an awkward count', (t) => {
+  // Each comment is an example of what must not appear.
+  const patternByFlaw = {
+    // "1 of 3 nodes have", or "1 of 1"
+    'an awkward count': /\b[01] of \d \w+ have\b|1 of 1/,
+    // "appends x=1 and commits x=1."
+    'an entry is named twice': /(appends|deletes) ([^,.]+),? and (commits|appends) \2[,.]/,
+    // "answers Ann and answers Ben"
+    'a sentence says "answers" twice': /answers [^.]*answers /,
+    // "B appends x=1. B commits it." The "A" of "A majority" is no node.
+    'two sentences begin with the same node': /^([A-Z]) (?!majority)[^.]*\. \1 (?!majority)/m,
   };
-  t.match(
-    after(() => run.timeout('A')),
-    /^A wins with \d of 3 votes, a majority\.$/,
-  );
-  t.equal(
-    after(() => run.request('A', 'x=1')),
-    'Now x=1 is on 3 of 3 nodes, a majority, so A commits it.',
-  );
+
+  const allCaptions = listAllCaptions().join('\n');
+
+  for (const [flaw, pattern] of Object.entries(patternByFlaw)) {
+    t.equal(pattern.exec(allCaptions)?.[0], undefined, flaw);
+  }
   t.end();
 });
 
-test('a running cluster says that the majority is gone for as long as it is', (t) => {
-  const { simulation, others } = fiveWithLeader();
+test('the consequence of several steps names the node that wins or commits', (t) => {
+  const run = new Run(chapterNamed('04-replication').node, { nodes: ['A', 'B', 'C'] });
+  const atStart = worldOf(run.cluster);
+
+  run.timeout('A');
+  run.settle();
+  const afterElection = worldOf(run.cluster);
+
+  // "A wins with 2 of 3 votes, a majority."
+  const election = describeConsequence(atStart, afterElection);
+  t.match(election, /^A wins with \d of 3 votes, a majority\.$/);
+
+  run.request('A', 'x=1');
+  run.settle();
+
+  const commit = describeConsequence(afterElection, worldOf(run.cluster));
+  t.equal(commit, 'Now x=1 is on 3 of 3 nodes, a majority, so A commits it.');
+  t.end();
+});
+
+test('while three of five nodes are down, the caption keeps saying that too few run', (t) => {
+  const { simulation, followers } = startFiveNodes();
   let caption;
-  const look = () =>
-    (caption = nextCaption(caption, worldOf(simulation.run.cluster), simulation.notice)).says;
-  look();
-  for (const node of others.slice(0, 2)) simulation.make(`crash ${node}`);
-  t.equal(look(), `${others[1]} crashes.`);
-  simulation.make(`crash ${others[2]}`);
-  const said = new Set([look()]);
+  /** Advances the caption, as the playground does in each frame, and returns its text. */
+  function updateCaption() {
+    caption = nextCaption(caption, worldOf(simulation.run.cluster), simulation.notice);
+    return caption.says;
+  }
+  updateCaption();
+
+  // Two crashes leave a majority.
+  simulation.make(`crash ${followers[0]}`);
+  simulation.make(`crash ${followers[1]}`);
+  const afterTwoCrashes = updateCaption();
+
+  t.equal(afterTwoCrashes, `${followers[1]} crashes.`);
+
+  // The third doesn't. Watch the caption for a second.
+  simulation.make(`crash ${followers[2]}`);
+  const withoutMajority = new Set([updateCaption()]);
   for (let frame = 0; frame < 100; frame++) {
     simulation.advance(10);
-    said.add(look());
+    withoutMajority.add(updateCaption());
   }
+
   t.deepEqual(
-    [...said],
+    [...withoutMajority],
     [
       'Only two of five nodes are running. Raft needs a majority to elect a leader or commit an entry.',
     ],
   );
-  simulation.make(`restart ${others[0]}`);
-  t.match(look(), /^Now a majority is up and connected/);
+
+  simulation.make(`restart ${followers[0]}`);
+  const afterRestart = updateCaption();
+
+  t.match(afterRestart, /^Now a majority is up and connected/);
   t.end();
 });
 
-test('a leader that is cut off is said to commit nothing', (t) => {
-  const { simulation, leader, others } = fiveWithLeader();
+test('when a leader is cut off from the majority, the caption says that it cannot commit', (t) => {
+  const { simulation, leader, followers } = startFiveNodes();
   const before = worldOf(simulation.run.cluster);
-  simulation.run.act({ type: 'partition', groups: [[leader, others[0]], others.slice(1)] });
+
+  simulation.run.act({ type: 'partition', groups: [[leader, followers[0]], followers.slice(1)] });
   const after = worldOf(simulation.run.cluster);
+
   t.equal(
     describeConsequence(before, after),
     `${leader} still thinks it leads, but it is down to 2 of 5 nodes, too few to commit an entry.`,
   );
-  t.equal(describeConsequence(after, after), '', 'only once');
+  t.equal(describeConsequence(after, after), '', 'it is not repeated while nothing changes');
   t.end();
 });
 
-function lastCaption(chapter: string, script: (run: Run) => void): string {
+/** Plays a script, and returns its last turning point as "<title>. <text>". */
+function describeLastTurningPoint(chapter: string, script: (run: Run) => void): string {
   const trace = traceOf(chapter, script, ['A', 'B', 'C']);
   const { title, says } = deriveTurningPoints(trace, listTraceMoments(trace)).at(-1);
   return `${title}. ${says}`;
 }
 
-test('a caption does not repeat its title', (t) => {
-  t.equal(
-    lastCaption('01-roles', (run) => run.timeout('C')),
-    'C becomes leader. C times out, and takes the lead without asking anybody.',
-  );
+test('the text of a turning point does not repeat its title', (t) => {
+  const caption = describeLastTurningPoint('01-roles', (run) => run.timeout('C'));
+
+  t.equal(caption, 'C becomes leader. C times out, and takes the lead without asking anybody.');
   t.end();
 });
 
-test('a crash during a partition blames both', (t) => {
-  const script = (run: Run) => {
+test('if a crash and a partition together leave no majority, the caption names both', (t) => {
+  const caption = describeLastTurningPoint('03-voting', (run) => {
     run.timeout('A');
     run.settle();
     run.partition(['A', 'B'], ['C']);
     run.crash('A');
-  };
+  });
+
   t.match(
-    lastCaption('03-voting', script),
+    caption,
     /^A crashes\. A was the leader\. With A down and the network split, a node can get at most one of three votes\./,
   );
   t.end();
 });
 
-test('nothing is said of a majority where nodes do not vote yet', (t) => {
-  const run = new Run(chapters[1].node, { nodes: ['A', 'B', 'C'], seed: 1 });
+test("a missing majority is not mentioned in chapter 2, whose nodes don't vote yet", (t) => {
+  const run = new Run(chapterNamed('02-terms').node, { nodes: ['A', 'B', 'C'], seed: 1 });
+
   for (const node of ['A', 'B']) run.act({ type: 'crash', node });
+
   t.equal(describeMissingMajority(worldOf(run.cluster)), '');
   t.end();
 });
 
-test('a commit is told with the copies that the leader knows of, as the picture counts them', (t) => {
+test('the caption of a commit counts only the copies that the leader knows of', (t) => {
   const trace = traceOf('04-replication', (run) => {
     run.timeout('A');
     run.settle();
+    // All three nodes get x=1, but only B's reply arrives.
     run.request('A', 'x=1');
     run.deliverAll();
     run.deliver('AppendEntriesReply', 'B', 'A');
   });
-  t.match(
-    narrateStep(listTraceMoments(trace).at(-1)).outcome,
-    /Now A knows that x=1 is on 2 of 3 nodes/,
-  );
+
+  const { outcome } = narrateStep(listTraceMoments(trace).at(-1));
+
+  t.match(outcome, /Now A knows that x=1 is on 2 of 3 nodes/);
   t.end();
 });
 
-test('the summary of folded steps names a request that is not committed yet', (t) => {
+test('the summary of several steps names a request that is not committed yet', (t) => {
   const trace = traceOf('04-replication', (run) => {
     run.timeout('A');
     run.roundTrip('RequestVote', 'A', 'B');
     run.request('A', 'x=1');
     run.crash('A');
   });
-  t.match(describeSetupSteps(trace.steps, listTraceMoments(trace)), /client.*x=1.* A crashes/);
+
+  const summary = describeSetupSteps(trace.steps, listTraceMoments(trace));
+
+  t.match(summary, /The client asks A: x=1\. A crashes/);
   t.end();
 });

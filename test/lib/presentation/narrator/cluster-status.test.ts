@@ -1,4 +1,6 @@
-// Each sentence about where a cluster stands is read back, and checked against the state of the cluster.
+// `describeClusterStatus()` sums up a world (the state of a cluster) in sentences such as "B leads
+// term 2. C's log is still behind B's. A is down." These tests play random runs, parse each
+// sentence, and check its claim against the world.
 
 import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -9,143 +11,184 @@ import { worldOf } from '../../../../lib/cluster/world.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { describeClusterStatus } from '../../../../lib/presentation/narrator/cluster-status.ts';
 
-const namesIn = (words: string): string[] => words.match(/\b[A-Z]\b/g) ?? [];
+const nodesNamedIn = (words: string): string[] => words.match(/\b[A-Z]\b/g) ?? [];
 
 /** Whether the two logs hold different entries at an index that neither has discarded. */
-function conflict(one, other): boolean {
-  const indexes = Array.from({ length: one.lastIndex }, (_, place) => place + 1);
-  return indexes.some((index) =>
-    [(log) => log.termAt(index), (log) => log.entryAt(index)?.command].some(
-      (read) => read(one) !== undefined && read(other) !== undefined && read(one) !== read(other),
-    ),
+function logsConflict(one, other): boolean {
+  const differ = (a, b) => a !== undefined && b !== undefined && a !== b;
+  const indexes = Array.from({ length: one.lastIndex }, (_, offset) => offset + 1);
+  return indexes.some(
+    (index) =>
+      differ(one.termAt(index), other.termAt(index)) ||
+      differ(one.entryAt(index)?.command, other.entryAt(index)?.command),
   );
 }
 
-/** What each kind of sentence claims about the nodes that it names. */
-function claimsAbout({
-  nodes,
-  states,
-  down,
-  cut,
-}): [RegExp, (named: string[], detail: string) => boolean][] {
+interface SentenceKind {
+  pattern: RegExp;
+  /** Gets the nodes that the sentence names, in order, and the text of the pattern's group. */
+  isTrue: (named: string[], detail: string) => boolean;
+}
+
+/** Every kind of sentence, with a check against this world. The first pattern to match applies. */
+function listSentenceKinds({ nodes, states, down, cut }): SentenceKind[] {
   const log = (id) => logOf(states[id]);
-  const leaders = nodes.filter((id) => !down.has(id) && states[id].role === 'leader');
   const termOf = (id) => states[id].currentTerm;
-  const lead = (named, term) =>
+  const leaders = nodes.filter((id) => !down.has(id) && states[id].role === 'leader');
+
+  // In chapter 1, neither the nodes nor the sentences have a term.
+  const allLead = (named, term) =>
     named.every((id) => leaders.includes(id) && termOf(id) === (term && Number(term)));
-  const match = (named) =>
+  const conflict = (one, other) => logsConflict(log(one), log(other));
+  const logsMatch = (named) =>
     named.every((one) =>
-      named.every(
-        (each) => log(one).lastIndex === log(each).lastIndex && !conflict(log(one), log(each)),
-      ),
+      named.every((other) => log(one).lastIndex === log(other).lastIndex && !conflict(one, other)),
     );
-  const eachToLast = (holds) => (named) =>
+  const isCutBothWays = (one, other) =>
+    cut.has(linkKey(one, other)) && cut.has(linkKey(other, one));
+
+  /** For a sentence that names the leader last, and says the same about all other nodes in it. */
+  const comparedToLeader = (holds) => (named) =>
     named.slice(0, -1).every((id) => holds(id, named.at(-1)));
-  const areApart = (some, others) =>
-    some.every((one) =>
-      others.every((other) => cut.has(linkKey(one, other)) && cut.has(linkKey(other, one))),
-    );
+
   return [
-    [/^Every node is down$/, () => down.size === nodes.length],
-    [/^Nobody leads$/, () => leaders.length === 0],
-    [/^\w leads(?: term (\d+))?$/, lead],
-    [/ (?:both|all) lead(?: term (\d+))?$/, lead],
-    [
-      / still thinks it leads term (\d+)$/,
-      (named, term) => lead(named, term) && leaders.some((id) => termOf(id) > Number(term)),
-    ],
-    [
-      / still behind \w's$/,
-      eachToLast(
-        (id, leader) =>
-          log(id).lastIndex < log(leader).lastIndex && !conflict(log(id), log(leader)),
+    { pattern: /^Every node is down$/, isTrue: () => down.size === nodes.length },
+    { pattern: /^Nobody leads$/, isTrue: () => leaders.length === 0 },
+    // "A leads term 2"
+    { pattern: /^\w leads(?: term (\d+))?$/, isTrue: allLead },
+    // "A and B both lead term 2"
+    { pattern: / (?:both|all) lead(?: term (\d+))?$/, isTrue: allLead },
+    {
+      // "A still thinks it leads term 1"
+      pattern: / still thinks it leads term (\d+)$/,
+      isTrue: (named, term) =>
+        allLead(named, term) && leaders.some((id) => termOf(id) > Number(term)),
+    },
+    {
+      // "C's log is still behind A's"
+      pattern: / still behind \w's$/,
+      isTrue: comparedToLeader(
+        (id, leader) => log(id).lastIndex < log(leader).lastIndex && !conflict(id, leader),
       ),
-    ],
-    [
-      / differs? from \w's$/,
-      eachToLast(
-        (id, leader) => log(id).lastIndex > log(leader).lastIndex || conflict(log(id), log(leader)),
+    },
+    {
+      // "C's log differs from A's"
+      pattern: / differs? from \w's$/,
+      isTrue: comparedToLeader(
+        (id, leader) => log(id).lastIndex > log(leader).lastIndex || conflict(id, leader),
       ),
-    ],
-    [/ don't (?:all )?match$/, (named) => !match(named)],
-    [/ \w match$/, match],
-    [
-      / not (?:a voter|voters) in \w's configuration$/,
-      eachToLast((id, leader) => !states[leader].configuration.flat().includes(id)),
-    ],
-    [/ takes? (.+) as chosen$/, (named, value) => named.every((id) => states[id].chosen === value)],
-    [/ of no chosen value$/, (named) => named.every((id) => states[id].chosen === null)],
-    [
-      /^[A-Z]\b.* (?:is|are) down$/,
-      (named) => named.length === down.size && named.every((id) => down.has(id)),
-    ],
-    [
-      / cut off from (.+)$/,
-      (named, rest) => {
-        const side = named.filter((id) => !namesIn(rest).includes(id));
-        return areApart(
-          side,
-          nodes.filter((id) => !side.includes(id)),
-        );
+    },
+    // "The logs of A and B don't match"
+    { pattern: / don't (?:all )?match$/, isTrue: (named) => !logsMatch(named) },
+    // "The logs of A and B match"
+    { pattern: / \w match$/, isTrue: logsMatch },
+    {
+      // "D is not a voter in A's configuration"
+      pattern: / not (?:a voter|voters) in \w's configuration$/,
+      isTrue: comparedToLeader((id, leader) => !states[leader].configuration.flat().includes(id)),
+    },
+    {
+      // In Paxos: "A takes x=1 as chosen"
+      pattern: / takes? (.+) as chosen$/,
+      isTrue: (named, value) => named.every((id) => states[id].chosen === value),
+    },
+    {
+      // In Paxos: "B knows of no chosen value"
+      pattern: / of no chosen value$/,
+      isTrue: (named) => named.every((id) => states[id].chosen === null),
+    },
+    {
+      // "A and B are down"
+      pattern: /^[A-Z]\b.* (?:is|are) down$/,
+      isTrue: (named) => named.length === down.size && named.every((id) => down.has(id)),
+    },
+    {
+      // "A is cut off from B and C", or "A is cut off from the others"
+      pattern: / cut off from (.+)$/,
+      isTrue: (named, otherSide) => {
+        const side = named.filter((id) => !nodesNamedIn(otherSide).includes(id));
+        const others = nodes.filter((id) => !side.includes(id));
+        return side.every((one) => others.every((other) => isCutBothWays(one, other)));
       },
-    ],
-    [
-      /^(A link is|Some links are) cut$/,
-      (_, some) => (some === 'A link is' ? cut.size === 1 : cut.size > 1),
-    ],
+    },
+    {
+      pattern: /^(A link is|Some links are) cut$/,
+      isTrue: (_, subject) => (subject === 'A link is' ? cut.size === 1 : cut.size > 1),
+    },
   ];
 }
 
-/** The worlds of a chapter's first run, which then goes on with random faults and requests, until all nodes crash. */
-function worldsIn(chapter) {
+/**
+ * Continues a chapter's first scenario with random faults and requests, and then crashes all nodes.
+ * Returns the world after each of those steps.
+ */
+function playRandomRun(chapter) {
   const { run } = recordScenario(chapter, chapter.scenarios[0]);
   const worlds = [];
   run.listen(() => worlds.push(worldOf(run.cluster)));
+
+  // A node's state shows whether it can handle clients' requests and changes of membership.
   const { log, chosen, configuration } = run.stateOf('A');
-  runRandomSchedule(
-    { cluster: run.cluster, violation: undefined, act: (act) => run.act(act) },
-    run.random,
-    2000,
-    {
-      drop: 0.2,
-      partitionEveryMs: 300,
-      crashEveryMs: 700,
-      restartEveryMs: 300,
-      ...((log || chosen !== undefined) && { requestEveryMs: 100 }),
-      ...(configuration && { administerEveryMs: 200 }),
-    },
-  );
-  for (const node of run.cluster.nodes) if (run.cluster.isUp(node)) run.crash(node);
+  const schedule = {
+    drop: 0.2,
+    partitionEveryMs: 300,
+    crashEveryMs: 700,
+    restartEveryMs: 300,
+    ...((log || chosen !== undefined) && { requestEveryMs: 100 }),
+    ...(configuration && { administerEveryMs: 200 }),
+  };
+  const uncheckedRun = { cluster: run.cluster, violation: undefined, act: (act) => run.act(act) };
+  runRandomSchedule(uncheckedRun, run.random, 2000, schedule);
+
+  for (const node of run.cluster.nodes) {
+    if (run.cluster.isUp(node)) run.crash(node);
+  }
   return worlds;
 }
 
-const checked = new Set<number>();
+/** Checks each sentence about a world. A sentence of an unknown kind counts as false. */
+function checkSentences(world) {
+  const kinds = listSentenceKinds(world);
+  const sentences = describeClusterStatus(world)
+    .split(/\.(?: |$)/)
+    .filter(Boolean);
+
+  return sentences.map((sentence) => {
+    const kind = kinds.find(({ pattern }) => pattern.test(sentence));
+    if (!kind) return { sentence, isTrue: false };
+    const [, detail] = kind.pattern.exec(sentence);
+    const isTrue = kind.isTrue(nodesNamedIn(sentence), detail);
+    return { sentence, isTrue, pattern: String(kind.pattern) };
+  });
+}
+
+const checkedByChapter = new Map();
+
+/** Checks all sentences in a chapter's random run, which is played only once. */
+function checkRandomRun(chapter) {
+  if (!checkedByChapter.has(chapter)) {
+    checkedByChapter.set(chapter, playRandomRun(chapter).flatMap(checkSentences));
+  }
+  return checkedByChapter.get(chapter);
+}
 
 for (const chapter of chapters) {
   test(`in a seeded run of ${chapter.name}, every claim about the cluster is true`, (t) => {
-    const wrong = worldsIn(chapter).flatMap((world) => {
-      const claims = claimsAbout(world);
-      return describeClusterStatus(world)
-        .split(/\.(?: |$)/)
-        .filter(Boolean)
-        .filter((sentence) => {
-          const kind = claims.findIndex(([pattern]) => pattern.test(sentence));
-          if (kind < 0) return true;
-          checked.add(kind);
-          const [pattern, holds] = claims[kind];
-          return !holds(namesIn(sentence), pattern.exec(sentence)[1]);
-        });
-    });
-    t.deepEqual([...new Set(wrong)], []);
+    const checked = checkRandomRun(chapter);
+
+    const falseSentences = checked.filter(({ isTrue }) => !isTrue).map(({ sentence }) => sentence);
+    t.deepEqual([...new Set(falseSentences)], []);
     t.end();
   });
 }
 
-test('those runs bring up every kind of sentence', (t) => {
-  const claims = claimsAbout(worldsIn(chapters[0])[0]);
-  t.deepEqual(
-    claims.flatMap(([pattern], kind) => (checked.has(kind) ? [] : String(pattern))),
-    [],
-  );
+test('together, the seeded runs of all chapters bring up every kind of sentence', (t) => {
+  const [anyWorld] = playRandomRun(chapters[0]);
+  const allPatterns = listSentenceKinds(anyWorld).map(({ pattern }) => String(pattern));
+
+  const matched = new Set(chapters.flatMap(checkRandomRun).map(({ pattern }) => pattern));
+
+  const neverMatched = allPatterns.filter((pattern) => !matched.has(pattern));
+  t.deepEqual(neverMatched, []);
   t.end();
 });

@@ -1,4 +1,6 @@
-// What the picture of a moment draws, and what it leaves out.
+// What the picture of a cluster shows and leaves out, mostly judged by the texts in its SVG. A
+// trace is a recorded run, a scene is the input for the picture of one step, and a tally is a count
+// toward a majority. To see what a scenario's steps do, read traces/<chapter>/<scenario>.md.
 
 import { SaxesParser } from 'saxes';
 import test from 'tape';
@@ -17,357 +19,436 @@ import { drawLogsPictures } from '../../../../apps/website/markdown/pictures.ts'
 import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-function sceneOf(chapter, trace, step = trace.steps.length) {
+const desktopWidth = 736;
+const phoneWidth = 340;
+
+function buildScene(chapter, trace, step = trace.steps.length) {
   const moments = listTraceMoments(trace);
-  return buildSceneAtStep(
-    buildPictureSetting(trace, moments, resolveChapterNode(chapter, trace.header)),
-    moments,
-    [],
-    step,
-  );
+  const setting = buildPictureSetting(trace, moments, resolveChapterNode(chapter, trace.header));
+  return buildSceneAtStep(setting, moments, [], step);
 }
 
-/** The texts of a file, which must be well formed. */
-function wordsIn(svg) {
-  const [parser, words] = [new SaxesParser(), []];
+/** Returns the contents of the <text> elements. Throws if the SVG is not well formed. */
+function textsIn(svg) {
+  const parser = new SaxesParser();
+  const texts = [];
   let tag;
-  parser.on('opentag', ({ name }) => (tag = name));
-  parser.on('text', (text) => tag === 'text' && text.trim() && words.push(text));
+  parser.on('opentag', ({ name }) => {
+    tag = name;
+  });
+  parser.on('text', (text) => {
+    if (tag === 'text' && text.trim()) texts.push(text);
+  });
   parser.write(svg).close();
-  return words;
+  return texts;
 }
 
-function drawn(name, scenario, step?) {
-  const { chapter, trace } = runNamed(name, scenario);
-  return wordsIn(renderSceneSvg(sceneOf(chapter, trace, step), scenario));
+/** Draws a step of a scenario, by default the last, and returns the picture's texts. */
+function drawScenario(chapterName, scenario, step?) {
+  const { chapter, trace } = runNamed(chapterName, scenario);
+  return textsIn(renderSceneSvg(buildScene(chapter, trace, step), scenario));
 }
 
-function played(name, script, nodes = ['A', 'B', 'C']) {
-  const electFirst = (run) => {
+/** Elects the first node, plays the script, and returns the texts of the last step's picture. */
+function drawAfterElection(chapterName, script, nodes = ['A', 'B', 'C']) {
+  const electAndPlay = (run) => {
     run.timeout(nodes[0]);
     run.settle();
     script(run);
   };
-  return wordsIn(
-    renderSceneSvg(sceneOf(chapterNamed(name), traceOf(name, electFirst, nodes)), 'own'),
-  );
+  const trace = traceOf(chapterName, electAndPlay, nodes);
+  return textsIn(renderSceneSvg(buildScene(chapterNamed(chapterName), trace), 'own'));
 }
 
-const has = (t, words, ...wanted) =>
-  t.deepEqual(
-    wanted.filter((each) => !words.includes(each)),
-    [],
-  );
+/** Asserts that each wanted string is one of the texts. A failure lists the missing ones. */
+function assertShows(t, texts, ...wanted) {
+  const missing = wanted.filter((each) => !texts.includes(each));
+  t.deepEqual(missing, []);
+}
 
-test('joint consensus has two groups, each with its own count', (t) => {
-  has(
-    t,
-    drawn('11-membership', 'whole-new-cluster', 5),
-    'old voters',
-    'new voters',
-    '1 of 3, needs 2',
-    '2 of 3, a majority',
-  );
+const countOf = (wanted, texts) => texts.filter((each) => each === wanted).length;
+
+test('a joint configuration is drawn as two groups, each with its own count', (t) => {
+  const texts = drawScenario('11-membership', 'whole-new-cluster', 5);
+
+  assertShows(t, texts, 'old voters', 'new voters', '1 of 3, needs 2', '2 of 3, a majority');
   t.end();
 });
 
-test('each side of a partition names its voters, if the sides count by different ones', (t) => {
-  has(t, drawn('11-membership', 'changed-at-once'), 'a majority', 'of ABCDE', 'of ABC');
-  has(t, drawn('11-membership', 'no-own-entry-first', 1), 'no majority', 'of ABCD');
-  const joint = drawn('11-membership', 'joint-consensus', 14);
-  t.equal(joint[joint.indexOf('no majority') + 1], 'of ABC', 'only the group that is lacking');
-  t.notOk(drawn('11-membership', 'changed-at-once', 2).includes('of ABC'));
+test('the sides of a partition name their voters only if they have different ones', (t) => {
+  const twoMajorities = drawScenario('11-membership', 'changed-at-once');
+  const withMinority = drawScenario('11-membership', 'no-own-entry-first', 1);
+  const joint = drawScenario('11-membership', 'joint-consensus', 14);
+  const beforeTheyMatter = drawScenario('11-membership', 'changed-at-once', 2);
+
+  assertShows(t, twoMajorities, 'a majority', 'of ABCDE', 'of ABC');
+  assertShows(t, withMinority, 'no majority', 'of ABCD');
+  const votersOfMinority = joint[joint.indexOf('no majority') + 1];
+  t.equal(votersOfMinority, 'of ABC', 'of two groups, only the one without a majority is named');
+  t.notOk(beforeTheyMatter.includes('of ABC'));
   t.end();
 });
 
-test('two leaders that count by different lists each have their own group of voters', (t) => {
-  const { chapter, scenario } = runNamed('11-membership', 'joint-consensus');
+test('two leaders with different configurations each get their own group of voters', (t) => {
+  // Without this condition, a leader may change several voters at once, and a rival is elected.
   const without = [{ rule: 'change-one', condition: 'one node is added or removed' }];
-  const { setting, moments, violations } = playLiveRun({
-    ...createLiveRun(chapter, scenario),
-    without,
-  });
+  const { chapter, scenario } = runNamed('11-membership', 'joint-consensus');
+  const live = { ...createLiveRun(chapter, scenario), without };
+  const { setting, moments, violations } = playLiveRun(live);
   const { step } = violations.get('Leader Completeness').later;
-  const words = wordsIn(renderSceneSvg(buildSceneAtStep(setting, moments, [], step), 'own'));
-  has(t, words, 'A’s voters', 'B’s voters');
-  t.notOk(words.includes('no vote'));
-  has(t, drawn('11-membership', 'begins-alone', 3), 'no vote');
+
+  const texts = textsIn(renderSceneSvg(buildSceneAtStep(setting, moments, [], step), 'own'));
+
+  assertShows(t, texts, 'A’s voters', 'B’s voters');
+  t.notOk(texts.includes('no vote'));
+  // For comparison, a picture that does have this label:
+  assertShows(t, drawScenario('11-membership', 'begins-alone', 3), 'no vote');
   t.end();
 });
 
-test('a tally promises no number of copies that would commit an entry from an old term', (t) => {
-  has(t, drawn('04-replication', 'never-catches-up', 1), '1 of 3');
+test('the tally of an entry from an old term says "1 of 3", without "needs 2"', (t) => {
+  // No number of copies would commit such an entry.
+  const texts = drawScenario('04-replication', 'never-catches-up', 1);
+
+  assertShows(t, texts, '1 of 3');
   t.end();
 });
 
 test('the consistency check shows the entry that a message names, and why it fails', (t) => {
-  has(t, drawn('04-replication', 'entry-before', 1), 'y=1 after index 3, term 2', 'compared');
-  has(t, drawn('04-replication', 'entry-before', 4), 'no: index 3 differs');
+  const atRequest = drawScenario('04-replication', 'entry-before', 1);
+  const atRejection = drawScenario('04-replication', 'entry-before', 4);
+
+  assertShows(t, atRequest, 'y=1 after index 3, term 2', 'compared');
+  assertShows(t, atRejection, 'no: index 3 differs');
   t.end();
 });
 
-test('a read that a write has overtaken does not look like a stale read, but a stale read does', (t) => {
-  has(t, drawn('09-clients', 'read-by-lease', 43), 'read x earlier', 'x was 1');
-  t.notOk(drawn('09-clients', 'stale-read').includes('x was 1'));
+test('a read from before a later write is put in the past tense, but a stale read is not', (t) => {
+  const earlierRead = drawScenario('09-clients', 'read-by-lease', 43);
+  const staleRead = drawScenario('09-clients', 'stale-read');
+
+  assertShows(t, earlierRead, 'read x earlier', 'x was 1');
+  t.notOk(staleRead.includes('x was 1'));
   t.end();
 });
 
-test('a run with a retry shows the number of the command, and the session on each node', (t) => {
-  const before = drawn('09-clients', 'executed-once', 14);
-  has(t, before, '#1: x+=a', 'Ann #1', 'Ann’s session:');
-  t.notOk(before.includes('#1, result a'), 'a session changes only when the entry is applied');
-  has(t, drawn('09-clients', 'executed-once'), '#1 again: x+=a', '#1, result a');
-  t.doesNotMatch(drawn('08-persistence', 'executed-twice').join(), /session/);
+test("a run with a retry shows the command's number, and the client's session", (t) => {
+  const beforeApplying = drawScenario('09-clients', 'executed-once', 14);
+  const afterRetry = drawScenario('09-clients', 'executed-once');
+  const chapterWithoutSessions = drawScenario('08-persistence', 'executed-twice');
+
+  assertShows(t, beforeApplying, '#1: x+=a', 'Ann #1', 'Ann’s session:');
+  t.notOk(beforeApplying.includes('#1, result a'), 'only an applied entry changes a session');
+  assertShows(t, afterRetry, '#1 again: x+=a', '#1, result a');
+  t.doesNotMatch(chapterWithoutSessions.join(), /session/);
   t.end();
 });
 
-test('the session is that of the client who will retry, even if another has written since', (t) => {
-  has(t, drawn('10-snapshots', 'retry-after-snapshot', 33), 'Ann’s session:', '#1, result a');
+test('the session shown is that of the client who will retry, not of the latest writer', (t) => {
+  const texts = drawScenario('10-snapshots', 'retry-after-snapshot', 33);
+
+  assertShows(t, texts, 'Ann’s session:', '#1, result a');
   t.end();
 });
 
-test('no session is drawn before its client has asked, and each retry shows its own', (t) => {
-  const ends = [];
+test("no session is drawn before any request, and after a retry, that client's is", (t) => {
+  // The last step of the election, of Ann's two tries, and of Ben's.
+  const lastSteps = [];
   const trace = traceOf('09-clients', (run) => {
     run.timeout('A');
     run.settle();
-    ends.push(run.acts.length);
+    lastSteps.push(run.acts.length);
     for (const client of ['Ann', 'Ben']) {
       for (let tries = 0; tries < 2; tries++) {
         run.request('A', { command: 'x+=a', client, sequence: 1 });
         run.settle();
       }
-      ends.push(run.acts.length);
+      lastSteps.push(run.acts.length);
     }
   });
-  const sessionAt = (step) =>
-    wordsIn(renderSceneSvg(sceneOf(chapterNamed('09-clients'), trace, step), 'own')).find((words) =>
-      words.includes('session'),
-    );
-  t.deepEqual(ends.map(sessionAt), [undefined, 'Ann’s session:', 'Ben’s session:']);
+
+  const sessions = lastSteps.map((step) => {
+    const scene = buildScene(chapterNamed('09-clients'), trace, step);
+    return textsIn(renderSceneSvg(scene, 'own')).find((text) => text.includes('session'));
+  });
+
+  t.deepEqual(sessions, [undefined, 'Ann’s session:', 'Ben’s session:']);
   t.end();
 });
 
-test('a client that asks again is one person, and so is one with two answers', (t) => {
-  const count = (words, name) => words.filter((each) => each === name).length;
-  const retry = drawn('08-persistence', 'executed-twice');
-  has(t, retry, 'retry x+=a');
-  t.equal(count(retry, 'client'), 1);
-  const twice = drawn('09-clients', 'read-too-early');
-  has(t, twice, 'write x=1', 'read x');
-  t.equal(count(twice, 'Ann'), 1);
-  t.equal(count(drawn('06-partitions', 'two-sides'), 'client'), 2, 'different commands');
-  const anew = played('08-persistence', (run) => {
+test('a client that retries is drawn once', (t) => {
+  const texts = drawScenario('08-persistence', 'executed-twice');
+
+  assertShows(t, texts, 'retry x+=a');
+  t.equal(countOf('client', texts), 1);
+  t.end();
+});
+
+test('a named client with two requests is drawn once', (t) => {
+  const texts = drawScenario('09-clients', 'read-too-early');
+
+  assertShows(t, texts, 'write x=1', 'read x');
+  t.equal(countOf('Ann', texts), 1);
+  t.end();
+});
+
+test('two different commands from unnamed clients are drawn as two clients', (t) => {
+  const texts = drawScenario('06-partitions', 'two-sides');
+
+  t.equal(countOf('client', texts), 2);
+  t.end();
+});
+
+test('a command that is repeated after its answer is a new write, not a retry', (t) => {
+  const texts = drawAfterElection('08-persistence', (run) => {
     run.request('A', 'x+=a');
     run.settle();
     run.request('A', 'x+=a');
   });
-  has(t, anew, 'write x+=a');
+
+  assertShows(t, texts, 'write x+=a');
   t.end();
 });
 
-/** The points of each path of this class. */
-function pathsIn({ attributes, children }, name) {
-  if (attributes.class !== name)
-    return Array.isArray(children) ? children.flatMap((each) => pathsIn(each, name)) : [];
+/** Finds the paths of this class in a tree of shapes, and returns the points of each. */
+function findPaths({ attributes, children }, className) {
+  if (attributes.class !== className) {
+    return Array.isArray(children) ? children.flatMap((child) => findPaths(child, className)) : [];
+  }
+  // In a path's data, a point is two numbers with a space between them.
   const pairs = [...attributes.d.matchAll(/([\d.]+) ([\d.]+)/g)];
   return [pairs.map(([, x, y]) => ({ x: Number(x), y: Number(y) }))];
 }
 
-test('a one-way link shows the direction that works', (t) => {
+test('a one-way link gets an arrow in the direction that works', (t) => {
   const { chapter, trace } = runNamed('07-prevote', 'stalled');
-  const scene = sceneOf(chapter, trace);
-  const { shape, nodes } = drawScenePicture(scene, 736);
-  const nodeAt = ({ x, y }) => nodes.find(({ at }) => Math.hypot(at.x - x, at.y - y) < 65)?.id;
-  t.deepEqual(
-    pathsIn(shape, 'works').map(([from, , to]) => [from, to].map(nodeAt)),
-    [['A', 'B']],
-  );
+  const scene = buildScene(chapter, trace);
+
+  const { shape, nodes } = drawScenePicture(scene, desktopWidth);
+
+  // The arrow's first and third points are its ends, which lie a bit outside of their nodes.
+  const nodeNear = ({ x, y }) => nodes.find(({ at }) => Math.hypot(at.x - x, at.y - y) < 65)?.id;
+  const arrows = findPaths(shape, 'works').map(([from, , to]) => [nodeNear(from), nodeNear(to)]);
+  t.deepEqual(arrows, [['A', 'B']]);
   t.match(renderSceneSvg(scene, 'stalled'), /Messages get from A to B, but not back/);
   t.end();
 });
 
-test('a message stays on its side of a partition, at rest and in motion', (t) => {
+test("a message stays on its sender's side of a partition, at rest and in motion", (t) => {
   const { chapter, trace } = runNamed('09-clients', 'slow-clock');
-  for (const wayOf of [undefined, () => 0.9]) {
-    const {
-      shape,
-      nodes,
-      messageGroups: parcels,
-    } = drawScenePicture({ ...sceneOf(chapter, trace), progressOf: wayOf }, 736);
-    const [[crack]] = pathsIn(shape, 'crack');
-    const { box, shown } = parcels.find((each) => each.shown.to === 'A');
-    t.equal(box.x < crack.x, nodes.find(({ id }) => id === shown.from).at.x < crack.x);
+  const progressByCase = { 'at rest': undefined, 'after 90% of its way': () => 0.9 };
+
+  for (const [name, progressOf] of Object.entries(progressByCase)) {
+    const scene = { ...buildScene(chapter, trace), progressOf };
+    const { shape, nodes, messageGroups } = drawScenePicture(scene, desktopWidth);
+
+    // The crack is the line between the two sides.
+    const [[crackStart]] = findPaths(shape, 'crack');
+    const message = messageGroups.find(({ shown }) => shown.to === 'A');
+    const sender = nodes.find(({ id }) => id === message.shown.from);
+    t.equal(message.box.x < crackStart.x, sender.at.x < crackStart.x, name);
   }
   t.end();
 });
 
-test('the logs of Figure 7 show the term of every entry, in a picture as narrow as a phone', (t) => {
+test("the logs of the paper's Figure 7 fit a phone, and show the term of every entry", (t) => {
   const { trace } = runNamed('05-conflict-backoff', 'figure-7');
+
   const [{ svg }] = drawLogsPictures('README.md', trace, ['start']);
-  t.ok(Number(/viewBox="0 0 (\d+)/.exec(svg)[1]) <= 375);
-  t.equal(wordsIn(svg).filter((each) => /^t\d$/.test(each)).length, 10 + 9 + 4 + 11 + 12 + 7 + 11);
+
+  const width = Number(/viewBox="0 0 (\d+)/.exec(svg)[1]);
+  t.ok(width <= 375, `${width} px`);
+  // A term is labeled like "t4". The sum has the lengths of the leader's log, and of (a) to (f).
+  const termLabels = textsIn(svg).filter((text) => /^t\d$/.test(text));
+  t.equal(termLabels.length, 10 + 9 + 4 + 11 + 12 + 7 + 11);
   t.end();
 });
 
-test('a heartbeat that the story is about to lose is in the picture', (t) => {
-  has(t, drawn('01-roles', 'lost-heartbeat', 2), 'heartbeat');
+test('a heartbeat, although routine, is labeled if the scenario is about to lose it', (t) => {
+  const texts = drawScenario('01-roles', 'lost-heartbeat', 2);
+
+  assertShows(t, texts, 'heartbeat');
   t.end();
 });
 
-test('a read shows the round that it waits for, and a late reply its older one', (t) => {
-  const at = (step) => drawn('09-clients', 'read-waits', step);
-  has(t, at(44), 'waits for round 7', 'sent round 7', 'lost: round 7', 'ok, round 3');
-  has(t, at(46), 'round 3: too old', 'confirm A in round 7', '1 of 3, needs 2');
-  t.doesNotMatch(drawn('09-clients', 'stale-read').join(), /round|session/);
+test('a read shows the round of heartbeats that it waits for, and a late reply its own', (t) => {
+  const whileWaiting = drawScenario('09-clients', 'read-waits', 44);
+  const afterLateReply = drawScenario('09-clients', 'read-waits', 46);
+  const readWithoutRounds = drawScenario('09-clients', 'stale-read');
+
+  assertShows(t, whileWaiting, 'waits for round 7', 'sent round 7', 'lost: round 7', 'ok, round 3');
+  assertShows(t, afterLateReply, 'round 3: too old', 'confirm A in round 7', '1 of 3, needs 2');
+  t.doesNotMatch(readWithoutRounds.join(), /round|session/);
   t.end();
 });
 
-longTest('a change shows whether the majorities of two configurations must overlap', (t) => {
-  const at = (name, step?) => drawn('11-membership', name, step);
-  has(
-    t,
-    at('machine-replaced', 11),
-    '2 of ABC',
-    '3 of ABCD',
-    'No: 2 + 3 > 4 nodes, so one is in both',
-  );
-  has(t, at('machine-replaced', 14), '3 of ABCD', '2 of ABD');
-  has(t, at('changed-at-once'), '2 of ABC', '3 of ABCDE', 'Yes: 2 + 3 fit into 5 nodes');
-  has(t, at('no-own-entry-first', 19), '3 of ABCDE', '2 of BCD', 'Yes: 3 + 2 fit into 5 nodes');
-  const question = /avoid/;
-  t.match(at('changed-at-once').join(), question);
-  t.doesNotMatch(at('changed-at-once', 14).join(), question, 'the end is not given away');
-  t.doesNotMatch(at('machine-replaced').join(), question, 'C is two changes behind');
-  t.doesNotMatch(at('joint-consensus', 14).join(), question);
+longTest('a change of voters shows whether an old and a new majority can avoid each other', (t) => {
+  const draw = (scenario, step?) => drawScenario('11-membership', scenario, step);
+
+  // Adding or removing one voter is safe.
+  const addsD = draw('machine-replaced', 11);
+  const removesC = draw('machine-replaced', 14);
+  assertShows(t, addsD, '2 of ABC', '3 of ABCD', 'No: 2 + 3 > 4 nodes, so one is in both');
+  assertShows(t, removesC, '3 of ABCD', '2 of ABD');
+
+  // Configurations that differ by two voters are not.
+  const addsTwo = draw('changed-at-once');
+  const rivalChanges = draw('no-own-entry-first', 19);
+  assertShows(t, addsTwo, '2 of ABC', '3 of ABCDE', 'Yes: 2 + 3 fit into 5 nodes');
+  assertShows(t, rivalChanges, '3 of ABCDE', '2 of BCD', 'Yes: 3 + 2 fit into 5 nodes');
+
+  // Other pictures leave out the question.
+  const question = /Can two majorities avoid each other/;
+  t.match(addsTwo.join(), question);
+  t.doesNotMatch(draw('changed-at-once', 14).join(), question, 'the end is not given away');
+  t.doesNotMatch(draw('machine-replaced').join(), question, 'C is two changes behind');
+  t.doesNotMatch(draw('joint-consensus', 14).join(), question, 'the configuration is joint');
   t.end();
 });
 
-test('a node that has crashed knows of no committed entry', (t) => {
-  const key = 'filled: known to be committed';
-  has(t, drawn('08-persistence', 'whole-cluster', 2), key);
-  t.notOk(drawn('08-persistence', 'whole-cluster', 3).includes(key));
+test('once all nodes have crashed, no entry is drawn as known to be committed', (t) => {
+  const legend = 'filled: known to be committed';
+
+  const oneStillUp = drawScenario('08-persistence', 'whole-cluster', 2);
+  const allDown = drawScenario('08-persistence', 'whole-cluster', 3);
+
+  assertShows(t, oneStillUp, legend);
+  t.notOk(allDown.includes(legend));
   t.end();
 });
 
-test('a new leader holds its lease before it may use it', (t) => {
-  has(t, drawn('09-clients', 'no-lease-yet', 28), 'holds a lease');
-  t.notOk(drawn('09-clients', 'no-lease-yet', 27).includes('holds a lease'));
+test('a new leader is shown to hold its lease, even before it may use it', (t) => {
+  const withLease = drawScenario('09-clients', 'no-lease-yet', 28);
+  const oneStepEarlier = drawScenario('09-clients', 'no-lease-yet', 27);
+
+  assertShows(t, withLease, 'holds a lease');
+  t.notOk(oneStepEarlier.includes('holds a lease'));
   t.end();
 });
 
-longTest('an arrow without words has a key', (t) => {
+longTest('the legend says "message in flight" exactly if such a message has no label', (t) => {
   const { chapter, trace } = runNamed('05-conflict-backoff', 'figure-8');
-  for (const width of [340, 736]) {
-    const wrong = trace.steps.filter(({ step }) => {
-      const { shape, messageGroups: parcels } = drawScenePicture(
-        sceneOf(chapter, trace, step),
-        width,
+  const steps = trace.steps.map(({ step }) => step);
+
+  for (const width of [phoneWidth, desktopWidth]) {
+    const wrongSteps = steps.filter((step) => {
+      const { shape, messageGroups } = drawScenePicture(buildScene(chapter, trace, step), width);
+      const hasBareArrow = messageGroups.some(
+        ({ label, deliveryStatus }) => !label && deliveryStatus === 'flying',
       );
-      const isBare = parcels.some(({ label, deliveryStatus: fate }) => !label && fate === 'flying');
-      return isBare !== JSON.stringify(shape).includes('message in flight');
+      const hasLegend = JSON.stringify(shape).includes('message in flight');
+      return hasBareArrow !== hasLegend;
     });
-    t.deepEqual(
-      wrong.map(({ step }) => step),
-      [],
-      `${width} px`,
-    );
+
+    t.deepEqual(wrongSteps, [], `${width} px`);
   }
   t.end();
 });
 
 test('a run about an election draws no logs, clients, or disks', (t) => {
-  const election = drawn('07-prevote', 'clean-pre-vote').join('\n');
-  const others = [
-    ...drawn('08-persistence', 'whole-cluster', 3),
-    ...drawn('08-persistence', 'executed-twice'),
+  const election = drawScenario('07-prevote', 'clean-pre-vote').join('\n');
+  const runsWithEverything = [
+    ...drawScenario('08-persistence', 'whole-cluster', 3),
+    ...drawScenario('08-persistence', 'executed-twice'),
   ].join('\n');
-  for (const part of [/index/, /client/, /no-op/, /voted [A-E]$/m]) {
-    t.match(others, part);
-    t.doesNotMatch(election, part);
+  const patternByPart = {
+    'the heading of the logs': /index/,
+    'a client': /client/,
+    'an entry': /no-op/,
+    'a vote on a disk, such as "voted A"': /voted [A-E]$/m,
+  };
+
+  for (const [part, pattern] of Object.entries(patternByPart)) {
+    t.match(runsWithEverything, pattern, part);
+    t.doesNotMatch(election, pattern, part);
   }
   t.end();
 });
 
-test('a stalled disk holds its messages back until one of them moves', (t) => {
-  const stall = (run) => {
+test('a stalled disk is shown to hold back messages, until one of them is delivered', (t) => {
+  const writeToStalledDisk = (run) => {
     run.stallDisk();
     run.request('A', 'x=1');
   };
-  has(t, played('08-persistence', stall), 'slow write', 'x=1 waits', 'not on disk', 'waiting');
-  const later = played('08-persistence', (run) => {
-    stall(run);
+
+  const stalled = drawAfterElection('08-persistence', writeToStalledDisk);
+  const delivered = drawAfterElection('08-persistence', (run) => {
+    writeToStalledDisk(run);
     run.deliver('AppendEntries', 'A', 'B');
   });
-  t.deepEqual(
-    later.filter((each) => /slow write|waits|not on disk/.test(each)),
-    [],
-  );
+
+  assertShows(t, stalled, 'slow write', 'x=1 waits', 'not on disk', 'waiting');
+  const signsOfStall = delivered.filter((text) => /slow write|waits|not on disk/.test(text));
+  t.deepEqual(signsOfStall, []);
   t.end();
 });
 
-test('a crash leaves the disk, unless that is destroyed or lost', (t) => {
-  const after = (last) =>
-    played('08-persistence', (run) => {
+test("a crashed node's disk keeps its contents, unless it is destroyed or replaced", (t) => {
+  // C crashes and restarts in all three runs, which differ only in what happens to B.
+  const drawAfter = (fault) =>
+    drawAfterElection('08-persistence', (run) => {
       run.crash('C');
       run.restart('C');
-      last(run);
+      fault(run);
     });
-  const votes = (words) => words.filter((each) => each === 'voted A').length;
-  t.equal(votes(after((run) => run.crash('B'))), 3);
-  const destroyed = after((run) => run.destroy('B'));
-  has(t, destroyed, 'disk destroyed');
-  t.equal(votes(destroyed), 2);
-  has(
-    t,
-    after((run) => (run.crash('B'), run.restartEmpty('B'))),
-    'lost its old disk',
-    'empty',
-  );
+
+  const crashed = drawAfter((run) => run.crash('B'));
+  const destroyed = drawAfter((run) => run.destroy('B'));
+  const replaced = drawAfter((run) => {
+    run.crash('B');
+    run.restartEmpty('B');
+  });
+
+  t.equal(countOf('voted A', crashed), 3, 'all three disks show their vote');
+  assertShows(t, destroyed, 'disk destroyed');
+  t.equal(countOf('voted A', destroyed), 2, "B's vote is gone");
+  assertShows(t, replaced, 'lost its old disk', 'empty');
   t.end();
 });
 
-test('what users have named stays text, and is cut to fit', (t) => {
-  const words = played(
-    '04-replication',
-    (run) => run.request('<b>', `</text>&${'x'.repeat(5000)}`),
-    ['<b>', 'n2'],
-  );
-  has(t, words, '<b>');
-  t.ok(words.some((each) => each.startsWith('</') && each.endsWith('…')));
-  t.ok(words.every(({ length }) => length < 80));
+test("markup in a node's name or a command stays text, and a long command is cut", (t) => {
+  const nodes = ['<b>', 'n2'];
+  const command = `</text>&${'x'.repeat(5000)}`;
+
+  const texts = drawAfterElection('04-replication', (run) => run.request('<b>', command), nodes);
+
+  assertShows(t, texts, '<b>');
+  t.ok(texts.some((text) => text.startsWith('</') && text.endsWith('…')));
+  t.ok(texts.every((text) => text.length < 80));
   t.end();
 });
 
-longTest(
-  'every node and every message in flight has a place, for any size of cluster and any width',
-  (t) => {
-    for (const [place, { node }] of [...chapters.entries()].filter(([place]) => place % 3 === 1)) {
-      const size = 1 + (place % 7);
-      const simulation = new Simulation({
-        node,
-        rules: node.rules,
-        size,
-        cutsLinks: true,
-        losesDisks: true,
-      });
-      const faults = [];
-      for (let round = 0; round < 25; round++) {
-        simulation.advance(37);
-        simulation.make(simulation.run.random.pick(simulation.moves).name);
-        const { scene } = simulation;
-        const {
-          shape,
-          nodes,
-          messageGroups: parcels,
-        } = drawScenePicture(scene, round % 2 ? 340 : 900);
-        const flying = new Set(parcels.flatMap(({ messages }) => messages)).size;
-        const isWhole = nodes.length === size && flying === scene.moment.world.inFlight.length;
-        if (!isWhole || /NaN|Infinity|undefined|null/.test(JSON.stringify(shape)))
-          faults.push(round);
-      }
-      t.deepEqual(faults, [], `${size} nodes of chapter ${place + 1}`);
+longTest('in random runs, every node and every message in flight is drawn', (t) => {
+  for (const [index, { node }] of chapters.entries()) {
+    // Every third chapter is enough, each with another number of nodes.
+    if (index % 3 !== 1) continue;
+    const size = 1 + (index % 7);
+    const simulation = new Simulation({
+      node,
+      rules: node.rules,
+      size,
+      cutsLinks: true,
+      losesDisks: true,
+    });
+
+    const faultyRounds = [];
+    for (let round = 0; round < 25; round++) {
+      simulation.advance(37);
+      const randomMove = simulation.run.random.pick(simulation.moves);
+      simulation.make(randomMove.name);
+
+      const { scene } = simulation;
+      const width = round % 2 ? phoneWidth : 900;
+      const { shape, nodes, messageGroups } = drawScenePicture(scene, width);
+
+      const drawnMessages = new Set(messageGroups.flatMap(({ messages }) => messages));
+      const isComplete =
+        nodes.length === size && drawnMessages.size === scene.moment.world.inFlight.length;
+      const hasBadValue = /NaN|Infinity|undefined|null/.test(JSON.stringify(shape));
+      if (!isComplete || hasBadValue) faultyRounds.push(round);
     }
-    t.end();
-  },
-);
+
+    t.deepEqual(faultyRounds, [], `${size} nodes of chapter ${index + 1}`);
+  }
+  t.end();
+});

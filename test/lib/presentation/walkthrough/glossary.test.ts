@@ -1,4 +1,5 @@
-// The links from a walkthrough to the glossary and to the sources.
+// A walkthrough is a Markdown page that explains a run. `linkGlossaryTerms()` links its technical
+// terms to the glossary, and its citations to the Raft paper or the dissertation.
 
 import test from 'tape';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
@@ -9,36 +10,47 @@ import {
   linkGlossaryTerms,
 } from '../../../../lib/presentation/walkthrough/glossary.ts';
 
-test('every term has its entry in the glossary', (t) => {
+const glossaryUrl = 'g';
+
+test('every term that can be linked has a heading in the glossary', (t) => {
   const html = createMarkdownParser().render(readPackageFile(glossaryFile));
-  t.deepEqual(
-    Object.keys(glossaryTermPatterns).filter((anchor) => !html.includes(`<h2 id="${anchor}"`)),
-    [],
-  );
+
+  const anchors = Object.keys(glossaryTermPatterns);
+  const missing = anchors.filter((anchor) => !html.includes(`<h2 id="${anchor}"`));
+
+  t.deepEqual(missing, []);
   t.end();
 });
 
-test('a term is linked once, at its first use in prose that is in plain view', (t) => {
-  const before = [
+test('a term is linked once, at its first use in ordinary prose', (t) => {
+  // The word "term" in a heading, an image, a fold, a code block, a link, code, and a quotation.
+  const notProse = [
     '## A new term',
     '![A, leader in term 1](a.svg)',
     ...['<details>', 'A moves to term 1.', '</details>'],
     ...['```sh', 'run --scenario one-vote-a-term', '```'],
     'See [A new term](a.md), `term`, and “A term is written”.',
   ];
-  t.deepEqual(
-    linkGlossaryTerms([...before, 'Terms grow, and a term has a leader.', 'In term 2.'], 'g'),
-    [...before, '[Terms](g#term) grow, and a term has a leader.', 'In term 2.'],
-  );
+  const lines = [...notProse, 'Terms grow, and a term has a leader.', 'In term 2.'];
+
+  const linked = linkGlossaryTerms(lines, glossaryUrl);
+
+  t.deepEqual(linked, [
+    ...notProse,
+    '[Terms](g#term) grow, and a term has a leader.',
+    'In term 2.',
+  ]);
   t.end();
 });
 
-test('a section of the dissertation is not taken for one of the paper', (t) => {
-  const [first, second] = linkGlossaryTerms(
-    ['The thesis has leases (§6.4.1, Fig. 4.7).', 'And (§8).'],
-    'g',
-  );
-  t.match(first, /^The \[thesis\]\([^ ]*dissertation\) has .* \(§6\.4\.1, Fig\. 4\.7\)\.$/);
-  t.match(second, /\[§8\]\(.*raft\.pdf\)/);
+test('a section of the dissertation is not linked to the paper, but one of the paper is', (t) => {
+  const lines = ['The thesis has leases (§6.4.1, Fig. 4.7).', 'And (§8).'];
+
+  const [citesThesis, citesPaper] = linkGlossaryTerms(lines, glossaryUrl);
+
+  // "The [thesis](https://…/dissertation) has [leases](g#lease) (§6.4.1, Fig. 4.7)."
+  t.match(citesThesis, /^The \[thesis\]\([^ ]*dissertation\) has .* \(§6\.4\.1, Fig\. 4\.7\)\.$/);
+  // "And ([§8](https://raft.github.io/raft.pdf))."
+  t.match(citesPaper, /\[§8\]\(.*raft\.pdf\)/);
   t.end();
 });

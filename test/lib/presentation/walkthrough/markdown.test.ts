@@ -1,4 +1,4 @@
-// Plain text on a page.
+// `escapeMarkdown()` makes any text appear on a Markdown page as it was written.
 
 import test from 'tape';
 import {
@@ -7,20 +7,32 @@ import {
 } from '../../../../lib/presentation/walkthrough/markdown.ts';
 import { createMarkdownParser, extractPlainText } from '../../../../apps/website/html/markdown.ts';
 
-test('text with special characters reads on the page as it was written', (t) => {
+const parseMarkdown = (markdown) => createMarkdownParser().parse(markdown, {});
+
+test('escaped text keeps all the characters that would be inline markup', (t) => {
   const text = '# <b>|_*x*_|</b> [A](b) `c` $d$ ~~e~~ &amp; \\';
-  const tokens = createMarkdownParser().parse(escapeMarkdown(text), {});
-  t.equal(extractPlainText(tokens[1]?.children ?? []), text);
-  for (const start of ['# x', '1. x', '- x', '+ x', '> x', '=== x']) {
-    t.equal(
-      createMarkdownParser().parse(escapeMarkdown(start), {})[0]?.type,
-      'paragraph_open',
-      start,
-    );
+
+  // The first token opens the paragraph, and the second is its content.
+  const [, content] = parseMarkdown(escapeMarkdown(text));
+
+  t.equal(extractPlainText(content?.children ?? []), text);
+  t.end();
+});
+
+test('escaped text is a paragraph, even if it begins like a heading, a list, or a quote', (t) => {
+  for (const text of ['# x', '1. x', '- x', '+ x', '> x', '=== x']) {
+    const [firstToken] = parseMarkdown(escapeMarkdown(text));
+
+    t.equal(firstToken?.type, 'paragraph_open', text);
   }
-  const cells = createMarkdownParser()
-    .parse(markdownTable(['head'], [[escapeMarkdown('a | b')]]).join('\n'), {})
-    .filter(({ type }) => type === 'inline');
-  t.equal(extractPlainText(cells[1]?.children ?? []), 'a | b', 'in a table too');
+  t.end();
+});
+
+test('an escaped vertical bar does not split the cell of a table', (t) => {
+  const table = markdownTable(['head'], [[escapeMarkdown('a | b')]]).join('\n');
+
+  const [, bodyCell] = parseMarkdown(table).filter(({ type }) => type === 'inline');
+
+  t.equal(extractPlainText(bodyCell?.children ?? []), 'a | b');
   t.end();
 });
