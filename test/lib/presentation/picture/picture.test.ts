@@ -79,13 +79,13 @@ test('the sides of a partition name their voters only if they have different one
   const twoMajorities = drawScenario('11-membership', 'changed-at-once');
   const withMinority = drawScenario('11-membership', 'no-own-entry-first', 1);
   const joint = drawScenario('11-membership', 'joint-consensus', 14);
-  const beforeTheyMatter = drawScenario('11-membership', 'changed-at-once', 2);
+  const sameVoters = drawScenario('11-membership', 'changed-at-once', 2);
 
   assertShows(t, twoMajorities, 'a majority', 'of ABCDE', 'of ABC');
   assertShows(t, withMinority, 'no majority', 'of ABCD');
   const votersOfMinority = joint[joint.indexOf('no majority') + 1];
   t.equal(votersOfMinority, 'of ABC', 'of two groups, only the one without a majority is named');
-  t.notOk(beforeTheyMatter.includes('of ABC'));
+  t.notOk(sameVoters.includes('of ABC'));
   t.end();
 });
 
