@@ -20,8 +20,8 @@ import { isNightly } from '../tiers.ts';
  * backtick, at the end of its line, or at the two spaces before a comment.
  *
  * `npx tsx chapters/01-roles/run.ts` becomes `run 01-roles`, which needs no new process.
- * test/apps/cli/run-chapter.long.ts compares the two, and own-project.long.ts finds each file that
- * a page names.
+ * test/apps/cli/run-chapter.long.ts compares the two, and test/apps/cli/init/own-project.long.ts
+ * finds each file that a page names.
  */
 const findCommands = (text: string): string[] =>
   [...text.matchAll(/npx (?:raft-notebook |(?=tsx ))(.*?)(?= {2}|`|$)/gm)].map(([, args]) =>

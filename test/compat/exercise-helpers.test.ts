@@ -1,6 +1,6 @@
 // Students' exercises from earlier releases may import `sessionOf`. It needs a test of its own,
-// because neither our rules nor the solutions in test/released call it. A session is a node's
-// record of a client's latest command, which has a sequence number.
+// because today's rules don't call it. A session is a node's record of a client's latest command,
+// which has a sequence number.
 
 import test from 'tape';
 import { sessionOf } from '../../chapters/09-clients/state.ts';

@@ -14,7 +14,6 @@ const slip = slipsOf(student);
 // Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
 // of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
 // what the first hint must say.
-// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
   // A node whose election timer runs out stays a follower.
   [

@@ -70,7 +70,7 @@ checkAttacks(chapter, student, [
     /beyond index 5.*up to index 6/,
   ],
 
-  // A new leader only initializes its state, and starts no timer.
+  // A new leader only initializes its state: it adds no no-op, sends nothing, and starts no timer.
   [
     { 'become-leader': [{ body: 'startLeading(me)' }] },
     'a change of leader while the clients are silent',

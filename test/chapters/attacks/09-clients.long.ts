@@ -85,7 +85,7 @@ checkAttacks(chapter, student, [
     /if the rule did not fire/,
   ],
 
-  // A read waits for the index after commitIndex.
+  // A read waits for the index after commitIndex. `$&` stands for the replaced text.
   [
     slip('read-by-index', 'readIndex: me.commitIndex', '$& + 1'),
     'a read at a leader that has been replaced',

@@ -24,7 +24,7 @@ checkAttacks(chapter, student, [
     /up to index 5.*at index 4/,
   ],
 
-  // The snapshot's lastIncludedIndex is one too low.
+  // The snapshot's lastIncludedIndex is one too low. `$&` stands for the replaced text.
   [
     slip('compact-log', 'Index: me.lastApplied', '$& - 1'),
     'an entry that is not applied yet',

@@ -11,7 +11,6 @@ import { hesitations, idleness, student } from './students/11-membership.ts';
 
 // Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
 // of a rule, the first attack that the exercise must lose, and what the story must say.
-// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
   // A change may begin only once an entry after the latest configuration is committed.
   [

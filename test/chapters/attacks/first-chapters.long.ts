@@ -55,7 +55,7 @@ const unusualSolutions: Record<string, Record<string, Edit[]>> = {
   },
 };
 
-/** The commits of the releases whose files are stored in test/released/. */
+/** The commits of some of the releases whose files are stored in test/released/. */
 const earlierReleases = ['140f19b3', '6ed37a5d', '41a1adc4', 'f3cd4f9e', '0f9dca37', '5a701095'];
 
 /** Turns each relative import, such as `../../lib/x.ts`, into `raft-notebook/lib/x.ts`. */

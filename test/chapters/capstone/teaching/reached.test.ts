@@ -60,8 +60,9 @@ for (const { title, failed, expected } of cases) {
     const report = inStages(stages, { submission: 'ada', tests: results });
 
     // A test that is held back says "never ran; Stage a comes first". Its `chapter` is its stage.
+    // If no stage is next, no verdict may name any stage.
     const heldBackStages = report.tests
-      .filter(({ verdict }) => verdict.includes(`Stage ${expected.next}`))
+      .filter(({ verdict }) => verdict.includes(`Stage ${expected.next ?? ''}`))
       .map(({ chapter }) => chapter);
     t.deepEqual(
       {
