@@ -1,4 +1,6 @@
-// A verdict describes the step that failed. Each of these nodes was once told about another step, or another rule.
+// The grader explains a failure with a `verdict` (its headline) and a `cause` (the step and the
+// rule to blame). Each faulty node here makes it easy to blame the wrong step or rule. `nodeWith`
+// builds a correct node from a design: a set of choices in which real implementations differ.
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
@@ -17,14 +19,17 @@ import {
 } from '../../../bugs/edited.ts';
 import { pythonWith } from '../../../plain/python.ts';
 
-const skip = spawnSync('python3', ['--version']).status !== 0;
+const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
 
-/** The mistake is a faulty exercise, or an edit of the Python node. */
-async function verdictOn(mistake, chapter: string) {
-  const assignment = assignmentNamed(chapter);
-  const node = Array.isArray(mistake)
-    ? await loadSubmittedNode(pythonWith('test/plain/raft.py', [mistake]))
-    : await mistake();
+const loadPythonNodeWith = (edit: Edit) =>
+  loadSubmittedNode(pythonWith('test/plain/raft.py', [edit]));
+
+/**
+ * Grades a loaded node up to its first failure, and stops it. Returns the main test result together
+ * with the diagnosis, in which `shortest` is the failing run after it has been shortened.
+ */
+function explainFirstFailure(node, assignmentName: string) {
+  const assignment = assignmentNamed(assignmentName);
   try {
     const options = { plans: planRuns(assignment, 1), stopsAtFailure: true };
     const { diagnosis, results } = assessNode(assignment, node, 1, options).explained();
@@ -34,82 +39,114 @@ async function verdictOn(mistake, chapter: string) {
   }
 }
 
-test('a vote that only a heartbeat clears is not blamed on a newer term', { skip }, async (t) => {
-  const clearsVote: Edit = ['leaderId=m["from"]', 'leaderId=m["from"], votedFor=None'];
-  const { cause, verdict } = await verdictOn(clearsVote, 'capstone-elect');
+test('a vote that a heartbeat clears is blamed on follow-leader', needsPython, async (t) => {
+  // A follower that notes its leader now also forgets its vote, although the term is the same.
+  const node = await loadPythonNodeWith([
+    'leaderId=m["from"]',
+    'leaderId=m["from"], votedFor=None',
+  ]);
+
+  const { cause, verdict } = explainFirstFailure(node, 'capstone-elect');
+
   t.equal(cause?.rule, 'follow-leader');
+  // "In step 2, E has votedFor B in term 1. But in step 6, E has votedFor none in term 1."
   t.match(
     verdict,
     /(.) has votedFor . in term (\d+)\. But in step \d+, \1 has votedFor none in term \2/,
   );
 });
 
-test('a wrong message is traced back to the step that has sent it', { skip }, async (t) => {
-  const alwaysBacksOff: Edit = [
+test('a wrong request is blamed on the step that sends it', needsPython, async (t) => {
+  // The original ignores outdated rejections. This leader lowers nextIndex after every rejection,
+  // and so ends up answering one with a request that has prevLogIndex -1.
+  const node = await loadPythonNodeWith([
     'elif m["index"] == me["nextIndex"][peer] - 1 and m["index"] > me["matchIndex"][peer]:',
     'else:',
-  ];
-  const { cause, verdict } = await verdictOn(alwaysBacksOff, 'capstone-replicate');
+  ]);
+
+  const { cause, verdict } = explainFirstFailure(node, 'capstone-replicate');
+
   t.equal(cause?.event.type, 'AppendEntriesReply');
+  // "In step 19, A lowers its nextIndex for D to 0. But in step 21, …"
   t.match(verdict, /lowers its nextIndex for \w to 0\b/);
 });
 
-test('a node that grants a pre-vote is not told about a refusal', async (t) => {
-  const { cause, shortest, verdict, details } = await verdictOn(
-    grantedPreVoteResetsTimer,
-    '07-prevote',
-  );
+test('a node that resets its timer when it grants a pre-vote is not told about refusals', async (t) => {
+  const node = await grantedPreVoteResetsTimer();
+
+  const { cause, shortest, verdict, details } = explainFirstFailure(node, '07-prevote');
+
   t.deepEqual(
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
   );
+  // A similar check says: "A node that refuses to vote for a candidate does not reset its …"
   const refusal = /refus/;
-  t.match(refusalKeepsTimer.says, refusal);
+  t.match(refusalKeepsTimer.says, refusal, 'the pattern would detect the similar check');
   t.doesNotMatch(verdict + details, refusal);
 });
 
-test('of two steps in which a rule differs from ours, the one that does the harm is shown', async (t) => {
-  const { cause, shortest } = await verdictOn(configurationSurvivesTruncation, '11-membership');
+test('if a rule differs from ours in two steps, the step that violates the check is blamed', async (t) => {
+  // This node keeps using a configuration whose entry has been deleted from its log.
+  const node = await configurationSurvivesTruncation();
+
+  const { cause, shortest } = explainFirstFailure(node, '11-membership');
+
+  const violatingStep = shortest.violation.later.step;
   t.deepEqual(
     [cause?.rule, cause?.says, cause?.step],
-    ['use-configuration', 'It does not fire when it must.', shortest.violation.later.step],
+    ['use-configuration', 'It does not fire when it must.', violatingStep],
   );
 });
 
-test('a leader that only applies late is not blamed for what a follower makes of its message', (t) => {
+test('a follower that commits too much is blamed, and not the leader whose message it got', (t) => {
   const choices = { entriesPerMessage: 3, heartbeat: 'entries', backoff: 'conflictTerm' };
-  const member = nodeWith({ ...designOf(0), ...choices });
-  // It goes back to the first index of a term, and commits up to the end of its log.
-  const step = (before, event) => {
-    const seen = 'conflictTerm' in event ? { ...event, conflictTerm: -1 } : event;
-    const { state, effects } = member.step(before, seen);
-    if (!effects.some(({ message }) => message?.success)) return { state, effects };
-    const commitIndex = Math.max(state.commitIndex, Math.min(event.leaderCommit, state.log.length));
-    return { state: { ...state, commitIndex }, effects };
+  const correct = nodeWith({ ...designOf(0), ...choices });
+  const faulty = {
+    ...correct,
+    step(before, event) {
+      // Harmless: after a rejection, a leader always goes back to the first index of a term.
+      const received = 'conflictTerm' in event ? { ...event, conflictTerm: -1 } : event;
+      const { state, effects } = correct.step(before, received);
+      const acceptsEntries = effects.some(({ message }) => message?.success);
+      if (!acceptsEntries) return { state, effects };
+
+      // The mistake: a follower commits up to the end of its log, not of the leader's message.
+      const committed = Math.min(event.leaderCommit, state.log.length);
+      return { state: { ...state, commitIndex: Math.max(state.commitIndex, committed) }, effects };
+    },
   };
   const assignment = assignmentNamed('capstone-repair');
-  const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
-  const { diagnosis } = assessNode(assignment, { ...member, step }, 1, { plans }).explained();
+  const runsWithLongLogs = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
+
+  const { diagnosis } = assessNode(assignment, faulty, 1, { plans: runsWithLongLogs }).explained();
+
   t.equal(diagnosis?.cause?.rule, 'learn-commit-index');
   t.end();
 });
 
-test('a node that counts a late yes is not blamed for how it asks or answers', (t) => {
+test('a node that counts an outdated pre-vote is blamed for the step that counts it', (t) => {
+  const features = ['prevote', 'check-quorum'];
+  // As in etcd, a pre-vote is a RequestVote with a flag, and a yes carries the next term.
   const choices = { preVoteType: 'RequestVote', preVoteTerm: 'next', preVoteRole: 'pre-candidate' };
-  const member = nodeWith({ ...designOf(0, ['prevote', 'check-quorum']), ...choices });
-  const step = (before, event) => {
-    const isYes = event.preVote && event.voteGranted;
-    return member.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
+  const correct = nodeWith({ ...designOf(0, features), ...choices });
+  const faulty = {
+    ...correct,
+    step(before, event) {
+      // The mistake: any yes is taken to be about the term that the node now wants to start.
+      const isYes = event.preVote && event.voteGranted;
+      return correct.step(before, isYes ? { ...event, term: before.currentTerm + 1 } : event);
+    },
   };
-  const assignment = withFeatures(['prevote', 'check-quorum']);
-  const { diagnosis } = assessNode(assignment, { ...member, step }, 1, {
-    stopsAtFailure: true,
-  }).explained();
-  t.equal(diagnosis.shortest.violation.property, 'An election needs pre-votes from a majority');
-  const { step: blamed, event } = diagnosis.cause;
+
+  const assessment = assessNode(withFeatures(features), faulty, 1, { stopsAtFailure: true });
+  const { shortest, cause } = assessment.explained().diagnosis;
+
+  t.equal(shortest.violation.property, 'An election needs pre-votes from a majority');
   t.deepEqual(
-    [blamed, event.type, event.preVote],
-    [diagnosis.shortest.acts.length, 'RequestVoteReply', true],
+    [cause.step, cause.event.type, cause.event.preVote],
+    [shortest.acts.length, 'RequestVoteReply', true],
+    'the cause is the last step, which receives a reply to a pre-vote',
   );
   t.end();
 });

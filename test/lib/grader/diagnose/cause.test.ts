@@ -1,4 +1,6 @@
-// The cause of a failure is a rule: by swapping for a list of rules, and by the lines of Figure 2 for any other node.
+// The cause of a failure is the step and the rule to blame. If a node is a list of rules, the
+// grader finds it by swapping rules for ours until the run passes. For any other node, it looks for
+// a step that breaks a requirement of the paper (`cause.line`). `bugs` has known faulty nodes.
 
 import test from 'tape';
 import { appendEntriesDescribesLog } from '../../../../lib/checks/requirements/servers.ts';
@@ -16,41 +18,51 @@ import { withFollowers } from '../../../plain/followers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-function explained(name: string, node: RaftNode, stopsAtFailure = true) {
-  const chapter = chapterNamed(name);
-  return diagnoseWorstFailure(chapter, node, computeVerdict(chapter, node, 1, { stopsAtFailure }));
+/** Grades a node, and diagnoses its worst failure. */
+function diagnose(chapterName: string, node: RaftNode, { stopsAtFailure = true } = {}) {
+  const chapter = chapterNamed(chapterName);
+  const verdict = computeVerdict(chapter, node, 1, { stopsAtFailure });
+  return diagnoseWorstFailure(chapter, node, verdict);
 }
 
-const causeIn = (name: string, node: RaftNode) => explained(name, node)?.cause;
-const hidden = ({ init, step }: RuleNode): RaftNode => ({ init, step });
-const voting = chapterNamed('03-voting').node;
-const condition = 'has not voted for another candidate this term';
+const findCause = (chapterName: string, node: RaftNode) => diagnose(chapterName, node)?.cause;
+const bugNamed = (name: string) => bugs.find((bug) => bug.name === name);
 
-test('a missing condition is named; if the rules cannot be seen, the line that it keeps', (t) => {
-  const generous = voting.without('grant-vote', condition);
-  const [seen, unseen] = [generous, hidden(generous)].map((node) => causeIn('03-voting', node));
-  t.deepEqual([seen.rule, seen.condition, seen.isInSubmission], ['grant-vote', condition, true]);
-  t.deepEqual(
-    [unseen.rule, unseen.line.name, unseen.isInSubmission],
-    ['grant-vote', 'One vote per term', false],
-  );
+/** A node that behaves the same, but whose rules the grader can't see or swap. */
+const hideRules = ({ init, step }: RuleNode): RaftNode => ({ init, step });
+
+const oneVoteCondition = 'has not voted for another candidate this term';
+const votesTwice = chapterNamed('03-voting').node.without('grant-vote', oneVoteCondition);
+
+test('a condition that is missing from a rule is named', (t) => {
+  const { rule, condition, isInSubmission } = findCause('03-voting', votesTwice);
+
+  t.deepEqual([rule, condition, isInSubmission], ['grant-vote', oneVoteCondition, true]);
   t.end();
 });
 
-longTest('of two blamed rules, one that we lack is said to be removed, not replaced', (t) => {
-  const { chapter, node } = bugs.find(({ name }) => name === 'command-stamped-with-new-term');
-  const cause = causeIn(chapter, node);
-  t.match(
-    describeAlternativeCause(cause, undefined)[0],
-    /passes without append-waiting, or with our version of append-command\.$/,
-  );
-  const replaced = { ...cause, isAdded: undefined };
-  t.match(describeAlternativeCause(replaced, undefined)[0], /with our version of either rule/);
+test('if the rules are hidden, a missing condition is blamed on the requirement it breaks', (t) => {
+  const { rule, line, isInSubmission } = findCause('03-voting', hideRules(votesTwice));
+
+  t.deepEqual([rule, line.name, isInSubmission], ['grant-vote', 'One vote per term', false]);
   t.end();
 });
 
-test('a rule that differs from ours without harm is not blamed', (t) => {
-  const chatty = voting.without('grant-vote', condition).edited('start-election', (rule) => ({
+longTest('if one of two suspect rules is not among ours, the advice is to remove it', (t) => {
+  // This node has changed append-command, and has added the rule append-waiting.
+  const { chapter, node } = bugNamed('command-stamped-with-new-term');
+  const cause = findCause(chapter, node);
+
+  const [advice] = describeAlternativeCause(cause, undefined);
+  const [adviceIfNotAdded] = describeAlternativeCause({ ...cause, isAdded: undefined }, undefined);
+
+  t.match(advice, /passes without append-waiting, or with our version of append-command\.$/);
+  t.match(adviceIfNotAdded, /with our version of either rule/);
+  t.end();
+});
+
+test('a rule that differs from ours harmlessly is not blamed for the mistake of another', (t) => {
+  const alsoDiffersHarmlessly = votesTwice.edited('start-election', (rule) => ({
     ...rule,
     then(me, event, act) {
       rule.then(me, event, act);
@@ -58,19 +70,30 @@ test('a rule that differs from ours without harm is not blamed', (t) => {
       act.stopHeartbeatTimer();
     },
   }));
-  t.equal(causeIn('03-voting', chatty)?.rule, 'grant-vote');
+
+  t.equal(findCause('03-voting', alsoDiffersHarmlessly)?.rule, 'grant-vote');
   t.end();
 });
 
-longTest('a rule that throws is named; if the rules cannot be seen, none is', (t) => {
-  const throwing = chapterNamed('04-replication').node.edited('advance-commit-index', (rule) => ({
+const throwsWhenCommitting = chapterNamed('04-replication').node.edited(
+  'advance-commit-index',
+  (rule) => ({
     ...rule,
     then() {
       throw new Error('no majority');
     },
-  }));
-  t.equal(causeIn('04-replication', throwing)?.rule, 'advance-commit-index');
-  const { cause, error, shortest } = explained('04-replication', hidden(throwing)) ?? {};
+  }),
+);
+
+longTest('a rule that throws is blamed', (t) => {
+  t.equal(findCause('04-replication', throwsWhenCommitting)?.rule, 'advance-commit-index');
+  t.end();
+});
+
+longTest('if the rules are hidden, an exception is reported without a cause', (t) => {
+  const { cause, error, shortest } = diagnose('04-replication', hideRules(throwsWhenCommitting));
+
+  // An `error` would mean that the diagnosis itself has failed.
   t.deepEqual(
     [cause, error, shortest?.harm],
     [undefined, undefined, 'A node fails in a step: no majority'],
@@ -78,8 +101,8 @@ longTest('a rule that throws is named; if the rules cannot be seen, none is', (t
   t.end();
 });
 
-longTest('a candidate that forgets its own vote is shown the majority that it has', (t) => {
-  const modest: RaftNode<PlainState> = {
+longTest('a candidate that does not count its own vote is told that it has a majority', (t) => {
+  const forgetsOwnVote: RaftNode<PlainState> = {
     init: plainVoting.init,
     step(state, event) {
       const result = plainVoting.step(state, event);
@@ -87,109 +110,131 @@ longTest('a candidate that forgets its own vote is shown the majority that it ha
       return { ...result, state: { ...result.state, votesGranted: [] } };
     },
   };
-  for (const stops of [false, true])
-    t.equal(
-      explained('03-voting', modest, stops).cause.line.name,
-      'A candidate with a majority leads',
-    );
+
+  for (const stopsAtFailure of [false, true]) {
+    const { cause } = diagnose('03-voting', forgetsOwnVote, { stopsAtFailure });
+
+    t.equal(cause.line.name, 'A candidate with a majority leads');
+  }
   t.end();
 });
 
-longTest('a node that restarts without its vote is wrong there, and in no rule', (t) => {
+longTest('init is blamed if a node restarts without its vote', (t) => {
   const { init, step } = chapterNamed('08-persistence').node;
-  const cause = causeIn('08-persistence', {
-    init: (...given) => ({ ...init(...given), votedFor: null }),
-    step,
-  });
+  const restartsWithoutVote = { init: (...args) => ({ ...init(...args), votedFor: null }), step };
+
+  const cause = findCause('08-persistence', restartsWithoutVote);
+
   t.deepEqual([cause?.rule, cause?.line.name], ['init', 'A node restarts from its disk']);
   t.end();
 });
 
-longTest(
-  'a node that writes the same as ours, but in two writes, is told which rule writes it',
-  (t) => {
-    const { node = voting } =
-      bugs.find(({ name }) => name === 'log-gone-before-its-snapshot') ?? {};
-    t.equal(
-      causeIn('10-snapshots', {
-        init: (...given) => node.init(...given),
-        step: (...given) => node.step(...given),
-      })?.rule,
-      'compact-log',
-    );
-    t.end();
-  },
-);
+longTest('compact-log is blamed if a node without rules compacts in two writes', (t) => {
+  // It discards entries in one write, and saves the snapshot in another.
+  const { node } = bugNamed('log-gone-before-its-snapshot');
+  const withoutRules = {
+    init: (...args) => node.init(...args),
+    step: (...args) => node.step(...args),
+  };
 
-test('a mistake in a table of followers with names of its own is shown together with the reply', (t) => {
-  const guessing = chapterNamed('05-conflict-backoff').node.edited(
+  t.equal(findCause('10-snapshots', withoutRules)?.rule, 'compact-log');
+  t.end();
+});
+
+test('a wrong matchIndex under another name is explained with an earlier step, too', (t) => {
+  // After any acknowledgment, this leader believes that every follower has its whole log.
+  const overestimates = chapterNamed('05-conflict-backoff').node.edited(
     'count-acknowledgment',
     ({ then, ...rule }) => ({
       ...rule,
       then(me, received, act) {
         then(me, received, act);
-        // It counts its whole log as stored.
-        const all = Object.keys(me.matchIndex ?? {}).map((id) => [id, logOf(me).lastIndex]);
-        Reflect.set(me, 'matchIndex', Object.fromEntries(all));
+        const wholeLogs = Object.keys(me.matchIndex ?? {}).map((id) => [id, logOf(me).lastIndex]);
+        Reflect.set(me, 'matchIndex', Object.fromEntries(wholeLogs));
       },
     }),
   );
-  const { step, line } = causeIn('05-conflict-backoff', withFollowers(guessing));
+
+  // `withFollowers` moves matchIndex into a table, where the grader can't read it.
+  const { step, line } = findCause('05-conflict-backoff', withFollowers(overestimates));
+
+  // `otherStep` is the step that sent the reply, so it may be at fault instead.
   t.deepEqual([line.name, line.otherStep < step], ['A committed entry is stored', true]);
   t.end();
 });
 
-longTest('swapping names the cause of a flood, and of a wait that is too long to shorten', (t) => {
-  const flooding = chapterNamed('01-roles').node.without('become-leader', 'is a candidate');
-  const stuck = chapterNamed('06-partitions').node.edited('count-acknowledgment', (rule) => ({
+longTest('swapping finds the faulty rule even if the failing run has over 5,000 acts', (t) => {
+  // Every event makes a node leader, so each heartbeat sets off more heartbeats.
+  const floods = chapterNamed('01-roles').node.without('become-leader', 'is a candidate');
+  // Nothing is ever committed, so the run waits until its deadline.
+  const stalls = chapterNamed('06-partitions').node.edited('count-acknowledgment', (rule) => ({
     ...rule,
     conditions: [{ name: 'never', holds: () => false }],
   }));
-  for (const [name, node, rule] of [
-    ['01-roles', flooding, 'become-leader'],
-    ['06-partitions', stuck, 'count-acknowledgment'],
-  ] as const) {
-    const { original: of, cause } = explained(name, node);
-    t.ok(of.acts.length > 5000, `${of.acts.length} acts`);
-    t.equal(cause?.rule, rule);
+  const cases = [
+    { chapter: '01-roles', node: floods, faultyRule: 'become-leader' },
+    { chapter: '06-partitions', node: stalls, faultyRule: 'count-acknowledgment' },
+  ];
+
+  for (const { chapter, node, faultyRule } of cases) {
+    const { original, cause } = diagnose(chapter, node);
+
+    t.ok(original.acts.length > 5000, `${original.acts.length} acts`);
+    t.equal(cause?.rule, faultyRule);
   }
   t.end();
 });
 
-longTest('the rule for newer terms is blamed only if the term changes', (t) => {
-  const blamedFor = (mistake: string) => {
-    const { chapter, node } = bugs.find(({ name }) => name === mistake);
-    return causeIn(chapter, hidden(node))?.rule;
-  };
-  t.equal(blamedFor('candidate-gives-up-its-vote'), 'follow-leader');
-  t.equal(blamedFor('deposed-by-any-rejection'), 'adopt-newer-term');
-  t.end();
-});
+longTest(
+  'with hidden rules, a vote that is cleared within a term is blamed on follow-leader',
+  (t) => {
+    // A candidate that finds another leader in its own term forgets its vote.
+    const { chapter, node } = bugNamed('candidate-gives-up-its-vote');
+
+    t.equal(findCause(chapter, hideRules(node))?.rule, 'follow-leader');
+    t.end();
+  },
+);
+
+longTest(
+  'with hidden rules, stepping down for an old rejection is blamed on adopt-newer-term',
+  (t) => {
+    const { chapter, node } = bugNamed('deposed-by-any-rejection');
+
+    t.equal(findCause(chapter, hideRules(node))?.rule, 'adopt-newer-term');
+    t.end();
+  },
+);
 
 const entries = [{ term: 1, command: 'x=1' }];
-const withOneEntry = { id: 'A', peers: ['B'], role: 'leader', currentTerm: 1, log: entries };
+const leaderWithOneEntry = { id: 'A', peers: ['B'], role: 'leader', currentTerm: 1, log: entries };
 
-test("a request that points past its leader's log breaks a line", (t) => {
-  const objection = (prevLogIndex) => {
+test("a prevLogIndex beyond the end of the leader's log breaks a requirement", (t) => {
+  /** Returns what the requirement says about this request, or undefined if it has no objection. */
+  function findObjection(prevLogIndex) {
     const message = { type: 'AppendEntries', from: 'A', to: 'B', prevLogIndex, prevLogTerm: 1 };
     const effects = [{ type: 'send', message }];
-    return appendEntriesDescribesLog.watch()({
-      step: 1,
-      node: 'A',
-      state: withOneEntry,
-      effects,
-    })?.[1];
-  };
-  t.deepEqual([1, 2].map(objection), [undefined, 'A sends B prevLogIndex 2']);
+    const checkStep = appendEntriesDescribesLog.watch();
+    const facts = checkStep({ step: 1, node: 'A', state: leaderWithOneEntry, effects });
+    return facts?.[1];
+  }
+
+  t.deepEqual([findObjection(1), findObjection(2)], [undefined, 'A sends B prevLogIndex 2']);
   t.end();
 });
 
-test('a node that has counted from 1, and then writes at index 0, is told what from must be', (t) => {
-  const first = new FirstIndexValidator();
-  const write = (from) =>
-    first.checkEffect({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
-  t.match(write(0), /log indexes must start at 1, as in Figure 2/);
-  write(1);
-  t.match(write(0), /set `from` to the index of the first entry/);
+test('a write at index 0 gets different advice once the node has written at index 1', (t) => {
+  const validator = new FirstIndexValidator();
+  const checkWriteAt = (from) => {
+    const effect = { type: 'persist', fields: { log: { from, entries } } };
+    return validator.checkEffect(effect, leaderWithOneEntry);
+  };
+
+  const firstAdvice = checkWriteAt(0);
+  checkWriteAt(1);
+  const laterAdvice = checkWriteAt(0);
+
+  t.match(firstAdvice, /log indexes must start at 1, as in Figure 2/);
+  t.match(laterAdvice, /set `from` to the index of the first entry/);
   t.end();
 });

@@ -1,4 +1,6 @@
-// A student's prints come with the verdict.
+// A student may debug with `console.log`, or with standard error in another language. The grader
+// shows that output with its results: cut to 50 lines of 500 characters, and with characters that
+// could control a terminal replaced by U+FFFD.
 
 import test from 'tape';
 import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
@@ -12,50 +14,78 @@ import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const voting = chapterNamed('03-voting');
-const vote = 'me.votedFor = request.from;';
 
-async function judged(code: string) {
-  const submitted = buildSubmittedFromText(voting, readMergedSolution(voting).replace(vote, code));
-  const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, waived: [] };
-  const smokeTests = [];
-  const { results } = await judgeJob(
-    { ...job, skipsSandbox: true, tellsSmokeTest: true },
-    (told) => {
-      if (told.smokeTest) smokeTests.push(told.smokeTest.failure);
-    },
-  );
-  return { results, smokeTests, main: results.find(({ isMain }) => isMain) };
+/** The statement with which the rule grant-vote records its vote. */
+const recordVote = 'me.votedFor = request.from;';
+
+/**
+ * Grades our solution of chapter 3 with this code instead of `recordVote`. Also returns the
+ * failures that the smoke test, a few quick runs, has reported along the way.
+ */
+async function gradeWithVoteCode(code: string) {
+  const text = readMergedSolution(voting).replace(recordVote, code);
+  const job = {
+    kind: 'runs',
+    chapter: voting.name,
+    submitted: buildSubmittedFromText(voting, text),
+    seed: 1,
+    waived: [],
+    skipsSandbox: true,
+    tellsSmokeTest: true,
+  };
+
+  const earlyFailures = [];
+  const { results } = await judgeJob(job, ({ smokeTest }) => {
+    if (smokeTest) earlyFailures.push(smokeTest.failure);
+  });
+  return { results, earlyFailures, mainResult: results.find(({ isMain }) => isMain) };
 }
 
-test('a failure has the prints of its step, but the first answer does not wait for them', async (t) => {
-  const { smokeTests, main } = await judged("console.log('votes', new Set([1]));");
-  t.equal(smokeTests[0].printed, undefined);
-  for (const { steps, printed } of [smokeTests[1], main.problem]) {
+test('a failure is first reported without output, and then with that of its faulty step', async (t) => {
+  // This node prints instead of recording its vote, so it fails.
+  const code = "console.log('votes', new Set([1]));";
+
+  const { earlyFailures, mainResult } = await gradeWithVoteCode(code);
+
+  const [firstReport, secondReport] = earlyFailures;
+  t.equal(firstReport.printed, undefined, 'the first report does not wait for the output');
+  for (const { steps, printed } of [secondReport, mainResult.problem]) {
     const { step } = steps.find(({ isSuspect }) => isSuspect);
+    // "step 3, B: votes [1]"
     t.match(printed.join('\n'), new RegExp(`^step ${step}, \\w: votes \\[1\\]$`));
   }
 });
 
 test('a correct node that floods the terminal passes, and gets a harmless sample', async (t) => {
+  // A color, "red", "clear the screen", a carriage return, a right-to-left override, a long line.
   const log = String.raw`console.log('\x1b[31mred\x1b[2J\r\u202e\n' + 'x'.repeat(900));`;
-  const { results } = await judged(`for (let i = 0; i < 99; i++) ${log} ${vote}`);
+
+  const { results } = await gradeWithVoteCode(`for (let i = 0; i < 99; i++) ${log} ${recordVote}`);
+
   t.ok(results.every(({ status }) => status === 'passed'));
-  const [{ printed }] = results;
+  const { printed } = results[0];
+  // "B: red�[2J��": the color is removed, and the other three controls are replaced.
   t.match(printed[0], /^\w: red\ufffd\[2J\ufffd\ufffd$/);
   t.equal(printed.length, 50);
   t.ok(printed.every((line) => line.length <= 500));
 });
 
-test('what is printed before an error is shown, and `print` is as unknown as in `grade`', async (t) => {
-  const { main } = await judged(`console.log('before'); print('x'); ${vote}`);
-  t.match(main.verdict + main.details, /print'? is not defined/);
-  t.match(main.problem.printed.join('\n'), /^step \d+, \w: before$/);
+test('a call of `print` is an error, and the output before it is shown', async (t) => {
+  const { mainResult } = await gradeWithVoteCode(
+    `console.log('before'); print('x'); ${recordVote}`,
+  );
+
+  // "A node fails in a step: print is not defined". The sandbox's engine puts the name in quotes.
+  t.match(mainResult.verdict + mainResult.details, /print'? is not defined/);
+  // "step 2, B: before"
+  t.match(mainResult.problem.printed.join('\n'), /^step \d+, \w: before$/);
 });
 
 test(
-  'the verdict on a program has the standard error of its failing step, short and harmless',
+  "a Python node's standard error in its failing step is shown, unless the test is hidden",
   { skip: !isCommandInstalled('python3') },
   async (t) => {
+    // In every step, the starter now prints two lines. It crashes at the first AppendEntries.
     const code = String.raw`    print("\x1b[2J" + event["type"], "x" * 900, sep="\n", file=sys.stderr)
     assert event["type"] != "AppendEntries"
     return effects`;
@@ -64,24 +94,26 @@ test(
     ]);
     const roles = chapterNamed('01-roles');
     const submitted = { ...parseProgramCommands({ exec: command }, { chapters: [roles] }), folder };
-    const { results } = await judgeJob({
-      kind: 'runs',
-      chapter: roles.name,
-      submitted,
-      seed: 1,
-      waived: [],
-    });
-    const main = results.find(({ isMain }) => isMain);
+    const job = { kind: 'runs', chapter: roles.name, submitted, seed: 1, waived: [] };
+
+    const { results } = await judgeJob(job);
+
+    const mainResult = results.find(({ isMain }) => isMain);
+    // step 2, E: �[2JAppendEntries
+    // step 2, E: xxx…
     t.match(
-      main.problem.printed.join('\n'),
+      mainResult.problem.printed.join('\n'),
       /^step 2, \w: \ufffd\[2JAppendEntries\nstep 2, \w: x{500}…$/,
     );
-    t.match(formatTestFailure(main, false), /Your code printed:\n {2}│ step 2, .*AppendEntries/);
-    const { tests } = redactHiddenTests({ tests: [{ ...main, visibility: 'hidden' }] });
-    t.doesNotMatch(
-      formatTestFailure(tests[0], false),
-      /printed|AppendEntries/,
-      'unless it is hidden',
+    // Your code printed:
+    //   │ step 2, E: �[2JAppendEntries
+    t.match(
+      formatTestFailure(mainResult, false),
+      /Your code printed:\n {2}│ step 2, .*AppendEntries/,
     );
+
+    const redacted = redactHiddenTests({ tests: [{ ...mainResult, visibility: 'hidden' }] });
+    const hiddenFailure = formatTestFailure(redacted.tests[0], false);
+    t.doesNotMatch(hiddenFailure, /printed|AppendEntries/, 'a hidden test shows no output');
   },
 );

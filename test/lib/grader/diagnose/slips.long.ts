@@ -1,4 +1,6 @@
-// Slips in solutions that differ from ours, and slips that end a step, get their rule and their line.
+// When a submission fails, the grader names the rule and the line that are to blame. These tests
+// cover the hard cases: two rules that could each be the cause, and mistakes that abort a step.
+// Each submission is our solution to a chapter's exercise, with a few edits.
 
 import test from 'tape';
 import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
@@ -13,103 +15,145 @@ import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
 
-async function judged(chapter, edits: readonly Edit[], isDirect = true) {
+/** The text of a line, without its indentation. Lines count from 1. */
+const lineAt = (text, line) => text.split('\n')[line - 1]?.trim();
+
+/**
+ * Grades our solution with these edits. Returns the main test result, together with the cause that
+ * the grader found, and the text of the line that it blames.
+ */
+async function gradeWithEdits(chapter, edits: readonly Edit[], { forceSandbox = false } = {}) {
   const text = withEdits(readMergedSolution(chapterNamed(chapter.name)), edits);
-  const pulse = isDirect ? new StepWatchdog() : undefined;
+  // A node may run outside the sandbox only if it has a watchdog, which reveals an endless step.
+  const pulse = forceSandbox ? undefined : new StepWatchdog();
   const runner = await createScriptRunner(buildSubmittedFromText(chapter, text), { pulse });
+
   const options = { ...buildSmokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
   const { diagnosis, results } = await runner.use(async (node) =>
     assessNode(chapter, node, 1, options).explained({ traced: await runner.traced() }),
   );
+
   const result = results.find(({ isMain }) => isMain) ?? results[0];
-  return { ...result, cause: diagnosis?.cause, code: text.split('\n')[result.line - 1] };
+  return { ...result, cause: diagnosis?.cause, blamedLine: lineAt(text, result.line) };
 }
 
-/** As an exercise that asks for every rule. */
-const preVote = { ...chapterNamed('07-prevote'), finished: [] };
 const replication = chapterNamed('04-replication');
 
-/** The first edit is harmless, but our start-pre-vote would hide the second. */
-const noContactTimer: Edit[] = [
+/** Chapter 7 as if its exercise supplied no rule, so that every rule counts as the student's. */
+const preVote = { ...chapterNamed('07-prevote'), finished: [] };
+
+/** Puts code at the start of apply-committed in chapter 4, whose body begins with `do {`. */
+const atStartOfApplyCommitted = (code: string): Edit[] => [['do {', `${code}\ndo {`]];
+
+/** The failing run passes again if either of these two rules is replaced with ours. */
+const neverLosesContact: Edit[] = [
+  // start-pre-vote no longer forgets the leader. Alone, that is harmless.
   ['me.leaderId = null;\n    me.hearsLeader = false;', ''],
+  // follow-leader no longer starts the timer that would clear `hearsLeader`.
   ['act.restartContactTimer();', ''],
 ];
 
-test('if either of two rules cures a run, both are named, without their harmless differences', async (t) => {
-  const { cause } = await judged(preVote, noContactTimer);
+test('if either of two rules could be the cause, both are named, without their harmless differences', async (t) => {
+  const { cause } = await gradeWithEdits(preVote, neverLosesContact);
+
   t.deepEqual([cause.rule, cause.alternative?.rule], ['follow-leader', 'start-pre-vote']);
   t.deepEqual(cause.missing, [{ type: 'restartTimer', timer: 'contact' }]);
-  t.deepEqual(
-    cause.alternative?.fields.map(({ name }) => name),
-    ['hearsLeader'],
-  );
+  const blamedFields = cause.alternative?.fields.map(({ name }) => name);
+  t.deepEqual(blamedFields, ['hearsLeader'], 'leaderId differs, too, but does not matter');
 });
 
-test("a rule that comes finished is not blamed if one of the student's explains the run", async (t) => {
-  const given = preVote.node.rules.find(({ name }) => name === 'start-pre-vote');
-  const chapter = { ...preVote, finished: [given] };
-  const { cause } = await judged(chapter, noContactTimer);
+test("a rule that the exercise supplies is not blamed if a student's rule explains the failure", async (t) => {
+  const startPreVote = preVote.node.rules.find(({ name }) => name === 'start-pre-vote');
+  const chapter = { ...preVote, finished: [startPreVote] };
+
+  const { cause } = await gradeWithEdits(chapter, neverLosesContact);
+
   t.deepEqual([cause.rule, cause.alternative], ['follow-leader', undefined]);
 });
 
-test('an endless loop has its rule and its line', async (t) => {
-  const loop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
-  const { cause, code } = await judged(replication, [['do {', `${loop}\n$&`]], false);
-  t.deepEqual([cause?.rule, code?.trim()], ['apply-committed', loop]);
+/** It never raises lastApplied. */
+const endlessLoop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
 
-  // Each call while loading shifts where in an iteration the engine is interrupted.
-  for (let calls = 0; calls < 4; calls++) {
-    const text = `${readMergedSolution(replication).replace('do {', `${loop}\n$&`)}
-      const call = () => { globalThis.called = true }; ${'call();'.repeat(calls)}`;
+test('an endless loop is blamed on its rule and its line', async (t) => {
+  const edits = atStartOfApplyCommitted(endlessLoop);
+
+  const { cause, blamedLine } = await gradeWithEdits(replication, edits, { forceSandbox: true });
+
+  t.deepEqual([cause?.rule, blamedLine], ['apply-committed', endlessLoop]);
+});
+
+test('the sandbox reports the line of an endless loop, wherever in an iteration it interrupts', async (t) => {
+  const looping = withEdits(readMergedSolution(replication), atStartOfApplyCommitted(endlessLoop));
+
+  // The engine interrupts after a fixed number of jumps and calls. So each extra call while the
+  // program loads moves the interrupt to another point of the iteration.
+  for (const extraCalls of [0, 1, 2, 3]) {
+    const text = `${looping}
+      const call = () => { globalThis.called = true }; ${'call();'.repeat(extraCalls)}`;
     const { program, map } = await bundleWithSourceMap(buildSubmittedFromText(replication, text));
     const node = await Sandbox.loadTraced(program, map);
-    const behind = { ...node.init('A', ['B', 'C']), commitIndex: 1 };
+    const withEntryToApply = { ...node.init('A', ['B', 'C']), commitIndex: 1 };
+
     t.throws(
-      () => node.step(behind, { type: 'HeartbeatTimeout' }),
-      ({ locations }) => text.split('\n')[locations[0].line - 1].trim() === loop,
+      () => node.step(withEntryToApply, { type: 'HeartbeatTimeout' }),
+      ({ locations }) => lineAt(text, locations[0].line) === endlessLoop,
+      `with ${extraCalls} extra calls, the error points to the loop`,
     );
   }
 });
 
-test('a log that is cut at NaN has its rule and its line, unless the node does not keep it', async (t) => {
-  const cut = 'me.log.upTo(NaN).append([{ term: 1, command: "x=1" }]);';
-  for (const isDirect of [true, false]) {
-    const kept = await judged(replication, [['do {', `me.log = ${cut}\n$&`]], isDirect);
-    t.deepEqual([kept.cause?.rule, kept.code?.trim()], ['apply-committed', `me.log = ${cut}`]);
-    t.match(kept.verdict, /`log\.upTo` expected an index, but got NaN/);
+const logCutAtNaN = 'me.log.upTo(NaN).append([{ term: 1, command: "x=1" }]);';
+
+test('storing a log that was cut at NaN is blamed on its rule and its line', async (t) => {
+  const statement = `me.log = ${logCutAtNaN}`;
+  const edits = atStartOfApplyCommitted(statement);
+
+  for (const forceSandbox of [false, true]) {
+    const result = await gradeWithEdits(replication, edits, { forceSandbox });
+
+    t.deepEqual([result.cause?.rule, result.blamedLine], ['apply-committed', statement]);
+    t.match(result.verdict, /`log\.upTo` expected an index, but got NaN/);
   }
-  t.equal((await judged(replication, [['do {', `${cut}\n$&`]])).status, 'passed');
 });
 
-test('a broken contract has its rule and its line', async (t) => {
+test('a node that cuts a log at NaN passes if it discards the result', async (t) => {
+  const { status } = await gradeWithEdits(replication, atStartOfApplyCommitted(logCutAtNaN));
+
+  t.equal(status, 'passed');
+});
+
+test('a write at log index 0 is blamed on its rule, and the quoted code shows the write', async (t) => {
   const write = 'act.persist({ log: { from: 0, entries: me.log.entriesFrom(1) } });';
-  for (const isDirect of [true, false]) {
-    const { verdict, details, code, problem } = await judged(
-      replication,
-      [['do {', `${write} $&`]],
-      isDirect,
-    );
-    t.match(verdict, /violates the contract: .*index 0/);
-    t.match(details, /apply-committed/);
-    t.ok(problem?.code[0].lines.some((line) => line.includes(write)));
-    t.match(code ?? '', /const applyCommitted/);
+  const edits = atStartOfApplyCommitted(write);
+
+  for (const forceSandbox of [false, true]) {
+    const result = await gradeWithEdits(replication, edits, { forceSandbox });
+
+    // "the node violates the contract: a `persist` effect writes an entry at index 0, but …"
+    t.match(result.verdict, /violates the contract: .*index 0/);
+    t.match(result.details, /The cause is in apply-committed/);
+    const quotesWrite = result.problem?.code[0].lines.some((line) => line.includes(write));
+    t.ok(quotesWrite, 'the quoted code shows the write');
+    t.match(result.blamedLine ?? '', /const applyCommitted/, 'the line is where the rule begins');
   }
 });
 
-test('of two suspects, the one whose step breaks the line is explained', async (t) => {
-  const noOp = 'me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);';
-  const { cause, problem } = await judged(chapterNamed('06-partitions'), [
-    // Harmless: the no-op goes out with the next heartbeat.
-    [noOp, ''],
-    ['act.restartHeartbeatTimer();', `$& ${noOp}`],
+test('of two suspect rules, only the one that takes the wrong step is quoted and explained', async (t) => {
+  const appendNoOp = 'me.log = me.log.append([{ term: me.currentTerm, command: noOp }]);';
+  const edits: Edit[] = [
+    // become-leader appends its no-op later. That is harmless: the next heartbeat carries it.
+    [appendNoOp, ''],
+    ['act.restartHeartbeatTimer();', `act.restartHeartbeatTimer(); ${appendNoOp}`],
+    // advance-commit-index checks the term of the last entry, not of the one that it commits.
     ['me.log.termAt(majorityIndex(me)) ===', 'me.log.lastTerm ==='],
-  ]);
+  ];
+
+  const { cause, problem } = await gradeWithEdits(chapterNamed('06-partitions'), edits);
+
   t.deepEqual([cause.rule, cause.alternative?.rule], ['advance-commit-index', 'become-leader']);
   t.deepEqual(problem.rules, ['advance-commit-index', 'become-leader']);
-  t.deepEqual(
-    problem.code.filter(({ label }) => label === 'in become-leader'),
-    [],
-  );
+  const quotesOfBecomeLeader = problem.code.filter(({ label }) => label === 'in become-leader');
+  t.deepEqual(quotesOfBecomeLeader, []);
   t.equal(problem.code[0].label, 'in advance-commit-index');
   t.match(
     problem.facts.join('\n'),

@@ -1,4 +1,6 @@
-// A stall is told by what its run shows, and a cluster that has a reason to wait is not called stuck.
+// A stall is an exchange of messages that repeats without progress. If a cluster misses a deadline,
+// the grader looks for one to explain why. These tests check what it says about a stall, and that
+// it finds none in a cluster that is healthy or has a reason to wait.
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
@@ -11,28 +13,33 @@ import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const chapter = chapterNamed('04-replication');
-const ours = chapter.node;
+const correctNode = chapter.node;
+const neverLeads = correctNode.without('become-leader');
 
-/** A follower that acknowledges only entries that are new to it. */
+/** It acknowledges only entries that are new to it, so a lost reply is never made up for. */
 const ignoresDuplicates = {
-  init: ours.init,
+  init: correctNode.init,
   step(state, event) {
     const isKnown =
       event.entries && event.prevLogIndex + event.entries.length <= state.log.lastIndex;
-    return ours.step(state, isKnown ? { ...event, entries: [] } : event);
+    return correctNode.step(state, isKnown ? { ...event, entries: [] } : event);
   },
 };
 
-function waitAfter(node, script: (run: Run) => void) {
+/** Plays a script with three nodes, lets 3 seconds pass, and looks for a stall in that time. */
+function playAndWait(node, script = (_run: Run) => {}) {
   const run = new Run(node, { nodes: ['A', 'B', 'C'], seed: 1 });
   const steps = [];
   run.listen((step) => steps.push(step));
+
   script(run);
-  const after = run.steps;
+  const waitBeginsAfter = run.steps;
   run.runFor(3000);
-  return { steps, acts: run.acts, standstill: findStall(steps, after, run.cluster) };
+
+  return { steps, acts: run.acts, stall: findStall(steps, waitBeginsAfter, run.cluster) };
 }
 
+/** A becomes leader and sends the command x=1 to B and C. Their replies are lost. */
 function loseReplies(run: Run) {
   run.timeout('A');
   run.settle();
@@ -41,30 +48,44 @@ function loseReplies(run: Run) {
   run.dropAll();
 }
 
-test('a stall shows the lost message, the exchange that repeats, and the values that stay', (t) => {
-  const { steps, acts, standstill } = waitAfter(ignoresDuplicates, loseReplies);
-  const [lost, repeated] = standstill.facts;
-  t.deepEqual(steps[lost.step - 1].act, {
+test('a stall shows the lost message, the exchange that repeats, and the stuck values', (t) => {
+  const { steps, acts, stall } = playAndWait(ignoresDuplicates, loseReplies);
+
+  const [loss, firstExchange] = stall.facts;
+  t.deepEqual(steps[loss.step - 1].act, {
     type: 'drop',
     message: { type: 'AppendEntriesReply', from: 'B', to: 'A' },
   });
-  const count = steps.slice(lost.step).filter(({ node }) => node === 'B').length;
+
+  // Present the run to the renderer as one that has missed a deadline.
   const shortest = {
     nodes: ['A', 'B', 'C'],
     acts,
-    standstill,
+    standstill: stall,
     harm: 'No answer.',
     kind: 'miss',
     problem: 'nothing is committed',
     plan: {},
   };
+  const recorded = recordSteps(ignoresDuplicates, shortest);
   const { verdict, details } = renderFullText(
-    buildDiagnostic(chapter, { shortest, steps: recordSteps(ignoresDuplicates, shortest) }),
+    buildDiagnostic(chapter, { shortest, steps: recorded }),
   );
+
+  const repeats = steps.slice(loss.step).filter(({ node }) => node === 'B').length;
   t.equal(
     verdict,
-    `From step ${repeated.step} on, B receives AppendEntries from A ${count} times, but A's matchIndex for B stays at 0, short of 1.`,
+    `From step ${firstExchange.step} on, B receives AppendEntries from A ${repeats} times, but A's matchIndex for B stays at 0, short of 1.`,
   );
+  // Neither step of the exchange has the ▶ that marks a suspect:
+  //   The grader could not find the faulty step. …
+  //     13     AppendEntriesReply from B to A is lost …
+  //     16  B  gets    AppendEntries from A: … entries [t1 x=1], …
+  //            sends   AppendEntriesReply to A: … lastIndex 0
+  //     18  A  gets    AppendEntriesReply from B: …
+  //     A's commitIndex stays at 0, short of 1
+  //
+  //   The harm: No answer.
   t.match(
     details,
     /^The grader could not find the faulty step.*from B to A is lost\n[^▶]*B +gets [^▶]*x=1.*Reply to A.*Index 0[^▶]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
@@ -72,76 +93,87 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
   t.end();
 });
 
-test('if the follower or the leader may be at fault, the verdict shows both steps', (t) => {
+test('if either the follower or the leader may be at fault, both of their steps are marked', (t) => {
   const plans = planRuns(chapter, 1).filter(({ goal }) => goal?.name === 'steady-leader');
-  const { results } = assessNode(chapter, ignoresDuplicates, 1, {
-    plans,
-    stopsAtFailure: true,
-  }).explained();
+  const options = { plans, stopsAtFailure: true };
+
+  const { results } = assessNode(chapter, ignoresDuplicates, 1, options).explained();
+
   const { details } = results.find(({ isMain }) => isMain);
+  // ▶ 47  B  gets    AppendEntries from C: …
+  //          sends   AppendEntriesReply to C: …
+  // ▶ 48  C  gets    AppendEntriesReply from B: …
+  // The mistake might be in step 47, which sends the message, or in step 48, which receives it.
   t.match(
     details,
     /▶ +(\d+) [^]*sends +AppendEntriesReply[^]*▶ +(\d+) +. +gets +AppendEntriesReply[^]*might be in step \1, .* step \2,/,
   );
+  // "The saved run ends at step 58, because the same steps then keep repeating."
   t.match(details, /The saved run ends at step \d+/);
   t.end();
 });
 
-test('elections without end show the request and its reply', (t) => {
-  const { standstill } = waitAfter(ours.without('become-leader'), () => {});
-  t.match(
-    standstill.says,
-    /receives RequestVote from (.) \d+ times, but \1 does not become leader/,
-  );
-  t.match(standstill.facts[0].says, /voteGranted true/);
+test('endless elections are a stall, which shows that the vote is granted', (t) => {
+  const { stall } = playAndWait(neverLeads);
+
+  // "From step 2 on, B receives RequestVote from A 6 times, but A does not become leader."
+  t.match(stall.says, /receives RequestVote from (.) \d+ times, but \1 does not become leader/);
+  t.match(stall.facts[0].says, /voteGranted true/);
   t.end();
 });
 
-test('a candidate that a quorum supports in vain is told that these are a quorum', (t) => {
-  const configuration = [
-    ['A', 'B', 'C'],
-    ['A', 'B'],
-  ];
-  const neverLeads = ours.without('become-leader');
-  const joint = { ...neverLeads, init: (...given) => ({ ...ours.init(...given), configuration }) };
-  const { standstill } = waitAfter(joint, (run) => {
+test('a candidate that ignores a quorum of a joint configuration is told that it is one', (t) => {
+  const oldVoters = ['A', 'B', 'C'];
+  const newVoters = ['A', 'B'];
+  const inJointConfiguration = {
+    ...neverLeads,
+    init: (...args) => ({ ...correctNode.init(...args), configuration: [oldVoters, newVoters] }),
+  };
+
+  const { stall } = playAndWait(inJointConfiguration, (run) => {
     run.crash('C');
     run.timeout('A');
   });
+
+  // "… but B does not become leader, although it gets a yes vote from A, and A and B form …"
   t.match(
-    standstill.says,
+    stall.says,
     /although it gets a yes vote from [AB], and A and B form a quorum of its joint configuration, \(old A B C, new A B\)\.$/,
   );
   t.end();
 });
 
-test('the heartbeats of a healthy cluster are no stall', (t) => {
-  t.equal(waitAfter(ours, loseReplies).standstill, undefined);
+test('the heartbeats of a healthy cluster are not a stall', (t) => {
+  const { stall } = playAndWait(correctNode, loseReplies);
+
+  t.equal(stall, undefined);
   t.end();
 });
 
-test('a leader that cannot hear its followers is not called stuck', (t) => {
-  const { standstill } = waitAfter(ours, (run) => {
+test('a leader that cannot hear its followers is not in a stall', (t) => {
+  const { stall } = playAndWait(correctNode, (run) => {
     loseReplies(run);
     for (const from of ['B', 'C']) run.act({ type: 'cut', from, to: 'A' });
   });
-  t.equal(standstill, undefined);
+
+  t.equal(stall, undefined);
   t.end();
 });
 
-test('a pre-vote is not taken for a vote that never came', (t) => {
+test('a candidate that gets only pre-votes is not said to get a yes vote', (t) => {
   const { node } = chapterNamed('07-prevote');
-  const neverReplies = {
+  const neverAnswersRequestVote = {
     init: node.init,
-    step: (state, event) => {
-      const next = node.step(state, event);
-      return {
-        ...next,
-        effects: next.effects.filter(({ message }) => message?.type !== 'RequestVoteReply'),
-      };
+    step(state, event) {
+      const result = node.step(state, event);
+      const effects = result.effects.filter(({ message }) => message?.type !== 'RequestVoteReply');
+      return { ...result, effects };
     },
   };
-  const { standstill } = waitAfter(neverReplies, () => {});
-  t.match(standstill.says, /does not become leader\.$/);
+
+  const { stall } = playAndWait(neverAnswersRequestVote);
+
+  // The sentence ends here, without "although it gets a yes vote".
+  t.match(stall.says, /does not become leader\.$/);
   t.end();
 });

@@ -1,4 +1,5 @@
-// An exception has the file and the line of the student's own code, in every language.
+// If a node throws, the grader reports the file and the line in the student's own code, however the
+// node is run: in the sandbox, outside it, through the API, or as a Go program.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -16,81 +17,99 @@ import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
 const folder = createFolderWith({});
-
-const lineOf = (text: string, part: string) =>
-  1 + text.split('\n').findIndex((line) => line.includes(part));
-const lacks = (program: string) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0;
 const roles = chapterNamed('01-roles');
 
-async function resultsFor(text: string, skipsSandbox: boolean) {
+/** The number of the first line that contains `part`. */
+const lineOf = (text: string, part: string) =>
+  1 + text.split('\n').findIndex((line) => line.includes(part));
+
+/** Saves this text as exercise.ts, grades it for chapter 1, and returns the failed tests. */
+async function listFailures(text: string, { skipsSandbox }) {
   const file = join(folder, 'exercise.ts');
   writeFileSync(file, text);
   const { exercises } = await openSubmissionAtPath(file, { chapters: [roles] });
   const submitted = exercises.get(roles)?.submitted;
+
   const job = { kind: 'runs', chapter: roles.name, seed: 1, submitted, skipsSandbox };
   const { results } = await judgeJob(job);
   return results.filter(({ status }) => status === 'failed');
 }
 
+/** No cluster has that many peers, so this is a TypeError. */
 const mistake = 'me.peers[9].trim();';
-const throwing = readMergedSolution(roles).replace('act.restartHeartbeatTimer();', mistake);
 
-longTest('TypeScript is placed with the sandbox and without it', async (t) => {
-  for (const skipsSandbox of [false, true]) {
-    const { file, line, details } = (await resultsFor(throwing, skipsSandbox)).find(
-      (each) => each.isMain,
-    );
-    t.match(file, /exercise\.ts$/);
-    t.equal(line, lineOf(throwing, mistake));
-    t.ok(details.includes(`The node throws at ${file}:${line}`), details);
-  }
-  t.end();
-});
+/** Our solution, except that it throws where a leader would restart its heartbeat timer. */
+const throwingSolution = readMergedSolution(roles).replace('act.restartHeartbeatTimer();', mistake);
 
 longTest(
-  'the line is the one that the student wrote, although our rules are filled in',
+  'an exception in TypeScript has its file and line, in or outside the sandbox',
   async (t) => {
-    const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-    const text = todo + throwing.replace('act.restartElectionTimer();', "todo('start-election');");
-    const main = (await resultsFor(text, true)).find((each) => each.isMain);
-    t.equal(main?.line, lineOf(text, mistake));
-    t.end();
+    for (const skipsSandbox of [false, true]) {
+      const failures = await listFailures(throwingSolution, { skipsSandbox });
+
+      const { file, line, details } = failures.find(({ isMain }) => isMain);
+      t.match(file, /exercise\.ts$/);
+      t.equal(line, lineOf(throwingSolution, mistake));
+      t.ok(details.includes(`The node throws at ${file}:${line}`), details);
+    }
   },
 );
 
-longTest('a file that throws while it is loaded has the line, too', async (t) => {
+longTest(
+  "the line is right even if the grader fills in our rule for a student's todo",
+  async (t) => {
+    const importTodo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+    const text =
+      importTodo +
+      throwingSolution.replace('act.restartElectionTimer();', "todo('start-election');");
+
+    const failures = await listFailures(text, { skipsSandbox: true });
+
+    t.equal(failures.find(({ isMain }) => isMain)?.line, lineOf(text, mistake));
+  },
+);
+
+longTest('an exception while the file is loaded has its message and its line', async (t) => {
   const text = `${readMergedSolution(roles)}\nthrow new Error('too early');\n`;
-  const [{ verdict, line }] = await resultsFor(text, false);
+
+  const [{ verdict, line }] = await listFailures(text, { skipsSandbox: false });
+
   t.deepEqual([verdict, line], ['the code cannot be loaded: too early', lineOf(text, 'too early')]);
-  t.end();
 });
 
-test('a node of this process is placed in the file that defines it', (t) => {
+test('an exception in a node that is passed to the API points to the file that defines it', (t) => {
   const step = () => {
     throw new Error('not yet');
   };
-  const main = grade({ init: roles.node.init, step }, 1).tests.find(({ isMain }) => isMain);
-  t.match(main?.file ?? '', /throw-stack\.test\.ts$/);
-  t.equal(main?.line, lineOf(readFileSync(__filename, 'utf8'), 'not yet'));
+
+  const { tests } = grade({ init: roles.node.init, step }, 1);
+
+  const mainFailure = tests.find(({ isMain }) => isMain);
+  const thisFile = readFileSync(__filename, 'utf8');
+  t.match(mainFailure?.file ?? '', /throw-stack\.test\.ts$/);
+  t.equal(mainFailure?.line, lineOf(thisFile, 'not yet'));
   t.end();
 });
 
-longTest('a panic in Go has its message and its line', { skip: lacks('go') }, (t) => {
-  const panics = '_ = me.Peers[7]';
-  const text = readPackageFile('starters/capstone/raft.go').replace(
-    'effects := []Effect{}',
-    `$&\n${panics}`,
-  );
+const needsGo = { skip: spawnSync('sh', ['-c', 'command -v go']).status !== 0 };
+
+longTest('a panic in Go has its message and its line', needsGo, (t) => {
+  // The starter's step function now reads beyond its only peer.
+  const badIndex = '_ = me.Peers[7]';
+  const starter = readPackageFile('starters/capstone/raft.go');
+  const text = starter.replace('effects := []Effect{}', `$&\n${badIndex}`);
   writeFileSync(join(folder, 'raft.go'), text);
   spawnSync('go', ['build', '-o', 'raft', 'raft.go'], { cwd: folder });
   const node = new ProcessNode({ command: './raft', folder });
   t.teardown(() => node.stop());
+
+  // The plan makes the test fail if nothing is thrown.
   t.plan(3);
   try {
     node.step(node.init('A', ['B']), { type: 'ElectionTimeout' });
   } catch (error) {
     t.ok(error instanceof ProgramEnded);
     t.match(error.message, /^panic: runtime error: index out of range/);
-    t.deepEqual(error.locations[0], { file: 'raft.go', line: lineOf(text, panics) });
+    t.deepEqual(error.locations[0], { file: 'raft.go', line: lineOf(text, badIndex) });
   }
 });

@@ -1,4 +1,5 @@
-// The grader accepts the rules of every chapter, whichever runs it draws.
+// Some of the grader's runs are drawn from a seed, which differs from one grading to the next.
+// Our own solution of every chapter must pass, whichever runs are drawn.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -8,19 +9,23 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 
+/** The positions of the runs that are the same for every seed. */
+const listUndrawnPositions = (assignment) =>
+  planRuns(assignment, 1).flatMap(({ kind }, position) => (kind === 'drawn' ? [] : [position]));
+
 for (const { name, node } of gradedChapters) {
   test(`the rules of ${name} get full credit with five seeds`, (t) => {
     const assignment = assignmentNamed(name);
-    // The first grading plays the runs that are the same for every seed.
-    const places = planRuns(assignment, 1).flatMap(({ kind }, at) => (kind === 'drawn' ? [] : at));
+    const undrawnRuns = { places: listUndrawnPositions(assignment), shareUsed: 0 };
+
     for (let seed = 1; seed <= 5; seed++) {
-      const precheck = new Precheck({ passed: seed === 1 ? [] : [{ places, shareUsed: 0 }] });
+      // Only the first grading plays all runs. The others are told that the undrawn runs pass.
+      const precheck = new Precheck({ passed: seed === 1 ? [] : [undrawnRuns] });
+
       const results = assessNode(assignment, node, seed, { precheck }).unexplained();
-      t.deepEqual(
-        results.filter((each) => !isPassed(each)),
-        [],
-        `seed ${seed}`,
-      );
+
+      const failures = results.filter((result) => !isPassed(result));
+      t.deepEqual(failures, [], `seed ${seed}`);
     }
     t.end();
   });

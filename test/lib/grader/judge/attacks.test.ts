@@ -1,4 +1,5 @@
-// What a node reports about its own rules has no effect on whether it loses an attack.
+// An attack is a scripted run that exposes a mistake in one rule. A node reports which rules fired
+// in a step (`fired`), but it must not be able to evade an attack by reporting nonsense there.
 
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
@@ -6,18 +7,29 @@ import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.
 import { loadExercise, withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
 
-test('a safe node that loses an attack gains no points by reporting a malformed `fired`', async (t) => {
-  const paxos = chapterNamed('12-paxos');
-  const faulty = withEdits(readMergedSolution(paxos), [['me.wanted !== null', 'true']]);
-  const pointsOf = async (text: string) => grade(await loadExercise(paxos, text), 12).points;
-  t.equal(await pointsOf(faulty), 9);
+const paxos = chapterNamed('12-paxos');
 
-  for (const fired of ['5', '[null]']) {
-    const misreporting = `${withEdits(faulty, [['export const paxos', 'const inner']])}
+async function computePoints(text: string) {
+  const node = await loadExercise(paxos, text);
+  return grade(node, 12).points;
+}
+
+/** Wraps the node that this text exports, so that every step reports this expression as `fired`. */
+const misreportFired = (text: string, fired: string) =>
+  `${withEdits(text, [['export const paxos', 'const inner']])}
       export const paxos = {
         ...inner,
         step: (state, event) => ({ ...inner.step(state, event), fired: ${fired} }),
       };`;
-    t.equal(await pointsOf(misreporting), 9, fired);
+
+test('a safe node that loses an attack gains no points by reporting a malformed `fired`', async (t) => {
+  // The rule prepare now starts a term even if the node has no value to propose.
+  const faulty = withEdits(readMergedSolution(paxos), [['me.wanted !== null', 'true']]);
+  // It loses an attack on that rule, which costs 1 of the chapter's 10 points.
+  const expectedPoints = 9;
+
+  t.equal(await computePoints(faulty), expectedPoints);
+  for (const fired of ['5', '[null]']) {
+    t.equal(await computePoints(misreportFired(faulty, fired)), expectedPoints, fired);
   }
 });

@@ -1,4 +1,6 @@
-// An attack's ending only tells a story. Whatever the student's code does in it, the results are the same.
+// An attack is a scripted run that exposes a mistake in one rule. Once it is lost, its ending (the
+// function `harm`) plays on, only to tell the student what the mistake can lead to. Whatever the
+// student's code does during an ending, the results must be the same.
 
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
@@ -12,15 +14,17 @@ import { student } from '../../../chapters/attacks/students/03-voting.ts';
 
 const voting = assignmentNamed('03-voting');
 
-/** Every node loses it. No other run has a node Z, and here, it asks for a vote only in the ending. */
-const hopeless = (name: string) => ({
-  name,
+/**
+ * An attack that every node loses. No other run has a node Z, and Z's requests for votes arrive
+ * only in the ending. So code that reacts to Z runs only there.
+ */
+const unwinnableAttack = (termOfZ: number) => ({
+  name: `Z asks in term ${termOfZ}`,
   rule: 'grant-vote',
   nodes: ['A', 'B', 'Z'],
   targets: ['B'],
   play(run) {
-    // Each name gives another term, so that the node can't answer from its cache.
-    for (const _ of name) run.timeout('Z');
+    for (let term = 1; term <= termOfZ; term++) run.timeout('Z');
     run.timeout('A');
     beaten({
       network: 'A asks.',
@@ -34,20 +38,28 @@ const hopeless = (name: string) => ({
   },
 });
 
-const assignment = { ...voting, attacks: [...['a', 'ab', 'abc'].map(hopeless), ...voting.attacks] };
+// The terms differ, so that the sandbox can't answer from its cache.
+const unwinnableAttacks = [1, 2, 3].map(unwinnableAttack);
+const assignment = { ...voting, attacks: [...unwinnableAttacks, ...voting.attacks] };
 
-async function resultsWith(inEnding: string) {
-  const code = student(() => true);
-  const [when, then] = code['grant-vote'];
+/**
+ * Grades a correct solution that also runs this statement when Z asks for a vote. Returns the story
+ * of the first attack, and the outcome of every test and attack.
+ */
+async function gradeWithCodeInEnding(statement: string) {
+  const correctCode = student(() => true);
+  const [condition, action] = correctCode['grant-vote'];
   const text = writeExercise(voting, {
-    ...code,
-    'grant-vote': [when, `if (request.from === 'Z') ${inEnding};\n${then}`],
+    ...correctCode,
+    'grant-vote': [condition, `if (request.from === 'Z') ${statement};\n${action}`],
   });
   const node = await loadSubmittedNode(buildSubmittedFromText(voting, text));
+
   const results = await withShortGradings(async () =>
     assessNode(assignment, node, 1).unexplained(),
   );
-  const attacks = results.flatMap((each) => each.attacks ?? []);
+
+  const attacks = results.flatMap((result) => result.attacks ?? []);
   return {
     story: attacks[0].problem?.story.join(' '),
     grades: [...results, ...attacks].map(({ name, status, share }) => [name, status, share]),
@@ -55,15 +67,17 @@ async function resultsWith(inEnding: string) {
 }
 
 test('a todo, a loop, or a loop that allocates changes no result if only an ending reaches it', async (t) => {
-  const usual = await resultsWith('{}');
-  t.match(usual.story, /It is bad\.$/, 'without them, the ending is told');
-  for (const code of [
+  const baseline = await gradeWithCodeInEnding('{}');
+  t.match(baseline.story, /It is bad\.$/, 'with harmless code, the story ends with the harm');
+
+  for (const statement of [
     "todo('grant-vote')",
     'for (;;)',
     'for (const all = []; ; ) all.push(Array(100_000).fill(0))',
   ]) {
-    const { story, grades } = await resultsWith(code);
-    t.deepEqual(grades, usual.grades, code);
-    t.match(story, /It may be bad\.$/, 'the story ends with the risk');
+    const { story, grades } = await gradeWithCodeInEnding(statement);
+
+    t.deepEqual(grades, baseline.grades, statement);
+    t.match(story, /It may be bad\.$/, 'the ending breaks off, so the story ends with the risk');
   }
 });

@@ -1,4 +1,7 @@
-// What the judge accepts and finds, apart from the zoo.
+// The judge plays a node through simulated runs, and returns a verdict: the goals that it misses,
+// the safety check that it breaks (`unsafe`), and lesser `departures` from the paper. These tests
+// cover unusual nodes, limits on time and memory, and the runs that a `Precheck` lets it skip.
+// Ordinary mistakes are tested in test/bugs/.
 
 import test from 'tape';
 import { everyStep } from '../../../../lib/checks/property.ts';
@@ -15,57 +18,87 @@ import { withFollowers } from '../../../plain/followers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
+const roles = chapterNamed('01-roles');
 const voting = chapterNamed('03-voting');
 
-test('a mistake in a rare situation is found in a recorded run whose nodes start from their disks', (t) => {
+test('a rare mistake is found by a run whose nodes start with prepared disks', (t) => {
   const snapshots = chapterNamed('10-snapshots');
-  const mixing = snapshots.node.without('store-chunk', 'it belongs to the snapshot being received');
-  const plans = planRuns(snapshots, 1).filter(({ start }) => start);
-  t.ok(computeVerdict(snapshots, mixing, 1, { plans }).unsafe?.start);
-  t.end();
-});
-
-longTest('a node may send messages of its own, beside those of its chapter', (t) => {
-  const sending = (type: string, instead?: string): RaftNode => ({
-    init: voting.node.init,
-    step(state, event) {
-      const { state: after, effects } = voting.node.step(state, event);
-      const said = effects.map((effect) =>
-        effect.type === 'send' && effect.message.type === instead
-          ? { ...effect, message: { ...effect.message, type } }
-          : effect,
-      );
-      const [to = ''] = state.peers;
-      const hello = { type: 'send', message: { type, from: state.id, to } } as const;
-      return { state: after, effects: event.type === 'ElectionTimeout' ? [...said, hello] : said };
-    },
-  });
-  t.deepEqual(graded({ chapter: voting.name, node: sending('Hello') }).failed, []);
-  const renaming = computeVerdict(voting, sending('VoteRequest', 'RequestVote'), 1);
-  t.equal(
-    renaming.contract,
-    'the message type "VoteRequest" is unknown; you might mean RequestVote',
+  const mixesChunks = snapshots.node.without(
+    'store-chunk',
+    'it belongs to the snapshot being received',
   );
+  // A plan's `start` is what the disks contain at the beginning.
+  const plans = planRuns(snapshots, 1).filter(({ start }) => start);
+
+  const verdict = computeVerdict(snapshots, mixesChunks, 1, { plans });
+
+  t.ok(verdict.unsafe?.start);
   t.end();
 });
 
-longTest('a leader may keep what it knows of its followers in a table', (t) => {
+/**
+ * Our node of chapter 3, which also sends a message of this type at each election timeout. It gives
+ * the same type to the messages whose type would be `insteadOf`.
+ */
+function nodeThatSends(type: string, { insteadOf = undefined } = {}): RaftNode {
+  const rename = (effect) =>
+    effect.type === 'send' && effect.message.type === insteadOf
+      ? { ...effect, message: { ...effect.message, type } }
+      : effect;
+
+  return {
+    init: voting.node.init,
+    step(before, event) {
+      const result = voting.node.step(before, event);
+      const effects = result.effects.map(rename);
+      if (event.type === 'ElectionTimeout') {
+        effects.push({
+          type: 'send',
+          message: { type, from: before.id, to: before.peers[0] ?? '' },
+        });
+      }
+      return { state: result.state, effects };
+    },
+  };
+}
+
+longTest("a node may send its own types of messages in addition to its chapter's", (t) => {
+  const { failed } = graded({ chapter: voting.name, node: nodeThatSends('Hello') });
+
+  t.deepEqual(failed, []);
+  t.end();
+});
+
+longTest('a node that misnames RequestVote is told the right name', (t) => {
+  const node = nodeThatSends('VoteRequest', { insteadOf: 'RequestVote' });
+
+  const { contract } = computeVerdict(voting, node, 1);
+
+  t.equal(contract, 'the message type "VoteRequest" is unknown; you might mean RequestVote');
+  t.end();
+});
+
+longTest('a leader may keep nextIndex and matchIndex in a table of followers', (t) => {
   const { name, node } = chapterNamed('05-conflict-backoff');
-  t.deepEqual(graded({ chapter: name, node: withFollowers(node) }).failed, []);
+
+  const { failed } = graded({ chapter: name, node: withFollowers(node) });
+
+  t.deepEqual(failed, []);
   t.end();
 });
 
-longTest('a node that throws on a message that it should ignore still reaches its goals', (t) => {
-  const touchy: RaftNode = {
+longTest('a node that throws on a message that it should ignore fails only the test paper', (t) => {
+  const throwsAtLateVote: RaftNode = {
     init: voting.node.init,
     step(state, event) {
-      const isLate = event.type === 'RequestVoteReply' && state.role === 'leader';
-      if (isLate && 'term' in event && event.term === state.currentTerm)
-        throw new Error('too late');
+      const isLateVote = event.type === 'RequestVoteReply' && state.role === 'leader';
+      if (isLateVote && event.term === state.currentTerm) throw new Error('too late');
       return voting.node.step(state, event);
     },
   };
-  const { failed, verdict } = graded({ chapter: voting.name, node: touchy });
+
+  const { failed, verdict } = graded({ chapter: voting.name, node: throwsAtLateVote });
+
   t.deepEqual(
     [failed, verdict.departures[0]?.harm],
     [['paper'], 'A node fails in a step: too late'],
@@ -73,60 +106,72 @@ longTest('a node that throws on a message that it should ignore still reaches it
   t.end();
 });
 
-longTest(
-  'runs that another thread has found clean are skipped, and the verdict stays the same',
-  (t) => {
-    const { step, init } = voting.node.without('count-vote', 'the reply is from the current term');
+longTest('skipping the runs that a second thread has passed does not change the verdict', (t) => {
+  const faulty = voting.node.without('count-vote', 'the reply is from the current term');
+  function judgeAndCountSteps(precheck?: Precheck) {
     let steps = 0;
-    const node: RaftNode = { init, step: (state, event) => ((steps += 1), step(state, event)) };
-    const judged = (precheck?: Precheck) => {
-      steps = 0;
-      const { unsafe, missed } = computeVerdict(voting, node, 1, { precheck });
-      return { steps, found: [unsafe?.violation, [...missed.keys()]] };
+    const step = (state, event) => {
+      steps++;
+      return faulty.step(state, event);
     };
-    const precheck = new Precheck({});
-    precheck.playRunsBackward(voting, node, 1, new Lookahead([], 1));
-    const [alone, helped] = [judged(), judged(precheck)];
-    t.ok(alone.found[0]);
-    t.deepEqual(helped.found, alone.found);
-    t.ok(helped.steps < alone.steps);
-    t.end();
-  },
-);
+    const { unsafe, missed } = computeVerdict(voting, { init: faulty.init, step }, 1, { precheck });
+    return { steps, violation: unsafe?.violation, missedGoals: [...missed.keys()] };
+  }
+  // Do the second thread's work in advance.
+  const precheck = new Precheck({});
+  const withoutRules = { init: faulty.init, step: faulty.step };
+  precheck.playRunsBackward(voting, withoutRules, 1, new Lookahead([], 1));
 
-longTest(
-  'a node may have null for nextIndex and matchIndex while it does not lead, as in Go',
-  (t) => {
-    const { node } = chapterNamed('04-replication');
-    const withNil = (state) =>
-      state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
-    const withMaps = (state) =>
-      state.role === 'leader' ? state : { ...state, nextIndex: {}, matchIndex: {} };
-    const nil: RaftNode = {
-      init: (...given) => withNil(node.init(...given)),
-      step(before, event) {
-        const { state, effects } = node.step(withMaps(before), event);
-        return { state: withNil(state), effects };
-      },
-    };
-    t.deepEqual(graded({ chapter: '04-replication', node: nil }).failed, []);
-    t.end();
-  },
-);
+  const alone = judgeAndCountSteps();
+  const helped = judgeAndCountSteps(precheck);
 
-longTest('a check that cannot read a node neither accuses it nor clears it', (t) => {
-  const property = everyStep({
+  t.ok(alone.violation, 'the mistake is found');
+  t.deepEqual([helped.violation, helped.missedGoals], [alone.violation, alone.missedGoals]);
+  t.ok(helped.steps < alone.steps, 'some runs are skipped');
+  t.end();
+});
+
+longTest('nextIndex and matchIndex may be null while a node does not lead, as in Go', (t) => {
+  const { node } = chapterNamed('04-replication');
+  const withNulls = (state) =>
+    state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
+  const withMaps = (state) =>
+    state.role === 'leader' ? state : { ...state, nextIndex: {}, matchIndex: {} };
+  // The grader sees the nulls, while our rules get the maps that they expect.
+  const goLikeNode: RaftNode = {
+    init: (...args) => withNulls(node.init(...args)),
+    step(before, event) {
+      const { state, effects } = node.step(withMaps(before), event);
+      return { state: withNulls(state), effects };
+    },
+  };
+
+  const { failed } = graded({ chapter: '04-replication', node: goLikeNode });
+
+  t.deepEqual(failed, []);
+  t.end();
+});
+
+/** Chapter 3, with this property as its only check. */
+const votingWithOnlyCheck = (property, harm: string) => ({
+  ...voting,
+  rubric: { ...voting.rubric, checks: [unsafe(property, harm)] },
+});
+
+longTest("if one of our checks throws, the node's safety is reported as undetermined", (t) => {
+  const throwsForLeader = everyStep({
     name: 'Odd',
     paper: '',
     says: '',
     breaks: ({ state }) => (state.role === 'leader' ? state.nothing.here : undefined),
   });
-  const chapter = { ...voting, rubric: { ...voting.rubric, checks: [unsafe(property, 'Harm.')] } };
-  const failed = buildTestResults(chapter, computeVerdict(chapter, voting.node, 1)).filter(
-    ({ status }) => status === 'failed',
-  );
+  const chapter = votingWithOnlyCheck(throwsForLeader, 'Harm.');
+
+  const results = buildTestResults(chapter, computeVerdict(chapter, voting.node, 1));
+
+  const failures = results.filter(({ status }) => status === 'failed');
   t.deepEqual(
-    failed.map(({ verdict }) => verdict),
+    failures.map(({ verdict }) => verdict),
     [
       `The node's safety could not be determined, because our check "Odd" cannot read the node's state.`,
     ],
@@ -134,63 +179,107 @@ longTest('a check that cannot read a node neither accuses it nor clears it', (t)
   t.end();
 });
 
-test('a node that may be near a limit is spared no run, or else is judged again', (t) => {
-  const roles = chapterNamed('01-roles');
+test('a node that has used over half of its limits skips no run, or is judged again', (t) => {
+  // The second thread passes the runs, and uses 30% of the limits. The threads' shares add up.
   const memory = createPrecheckMemory();
-  const helper = new Precheck({ memory, shareUsed: () => 0.3 });
-  helper.playRunsBackward(roles, roles.node, 1, new Lookahead([], 1));
-  let share = 0.3;
-  const precheck = new Precheck({ memory, shareUsed: () => share });
-  t.deepEqual([precheck.advanceAndMaySkip(1), precheck.mayHaveChangedVerdict({})], [false, false]);
-  share = 0.1;
-  t.deepEqual([precheck.advanceAndMaySkip(1), precheck.mayHaveChangedVerdict({})], [true, false]);
-  t.ok(precheck.mayHaveChangedVerdict({ contract: 'it lacks a field' }));
-  share = 0.3;
-  t.ok(precheck.mayHaveChangedVerdict({}));
+  const secondThread = new Precheck({ memory, shareUsed: () => 0.3 });
+  secondThread.playRunsBackward(roles, roles.node, 1, new Lookahead([], 1));
+  let shareOfJudge = 0.3;
+  const precheck = new Precheck({ memory, shareUsed: () => shareOfJudge });
+
+  const maySkipAt60 = precheck.advanceAndMaySkip(1);
+  t.deepEqual(
+    [maySkipAt60, precheck.mayHaveChangedVerdict({})],
+    [false, false],
+    'at 60%, the run is played, so the verdict stands',
+  );
+
+  shareOfJudge = 0.1;
+  const maySkipAt40 = precheck.advanceAndMaySkip(1);
+  t.deepEqual(
+    [maySkipAt40, precheck.mayHaveChangedVerdict({})],
+    [true, false],
+    'at 40%, the run is skipped, and the verdict stands',
+  );
+  t.ok(
+    precheck.mayHaveChangedVerdict({ contract: 'it lacks a field' }),
+    'but not if it is about a missing field, which the skipped run might have had',
+  );
+
+  shareOfJudge = 0.3;
+  t.ok(precheck.mayHaveChangedVerdict({}), 'nor if the node gets to 60% after the skip');
   t.end();
 });
 
-/** The verdict on runs of two nodes. Node L loops, F uses up a limit, and U is unsafe. */
-function verdictOn(...runs: [kind: string, node: string][]) {
+/** In `judgeRuns`, a node's ID decides what happens in its step. */
+const ids = {
+  correct: 'A',
+  /** It is stopped at a limit, but can take further steps. */
+  loops: 'L',
+  /** It hits a final limit, after which a real node would not answer at all. */
+  usesUpLimit: 'F',
+  unsafe: 'U',
+};
+
+/**
+ * Judges runs in which one node takes one step. A run is 'small' (ordinary) or 'heavy' (with more
+ * load than a node has to handle).
+ */
+function judgeRuns(...runs: [kind: string, nodeId: string][]) {
   const step = (state, event) => {
-    if ('LF'.includes(state.id)) throw new LimitError('it loops', { isFinal: state.id === 'F' });
+    if (state.id === ids.loops) throw new LimitError('it loops', { isFinal: false });
+    if (state.id === ids.usesUpLimit) throw new LimitError('it loops', { isFinal: true });
     return voting.node.step(state, event);
   };
-  const neverU = everyStep({
+  const unsafeNodeRests = everyStep({
     name: 'U rests',
-    breaks: ({ node }) => (node === 'U' ? ['U must rest', 'U acts'] : undefined),
+    breaks: ({ node }) => (node === ids.unsafe ? ['U must rest', 'U acts'] : undefined),
   });
-  const rubric = { ...voting.rubric, checks: [unsafe(neverU, 'U does harm.')] };
+  const chapter = votingWithOnlyCheck(unsafeNodeRests, 'U does harm.');
   const plans = runs.map(([kind, id]) => ({
     kind,
     seed: 0,
     script: { nodes: () => [id, 'B'], play: (run) => run.timeout(id) },
   }));
-  return computeVerdict({ ...voting, rubric }, { init: voting.node.init, step }, 1, { plans });
+  return computeVerdict(chapter, { init: voting.node.init, step }, 1, { plans });
 }
 
-test('a step that is stopped spares an unsafe node no run', (t) => {
-  t.ok(verdictOn(['small', 'L'], ['small', 'U']).unsafe);
-  t.equal(verdictOn(['small', 'L'], ['heavy', 'F'], ['heavy', 'L']).exhausted, 'it loops');
-  t.equal(verdictOn(['small', 'A'], ['heavy', 'F']).exhausted, undefined, 'only under load');
+test('a node that loops in one run is still found unsafe in the next', (t) => {
+  const verdict = judgeRuns(['small', ids.loops], ['small', ids.unsafe]);
+
+  t.ok(verdict.unsafe);
   t.end();
 });
 
-test('a node that loops in all runs that it cannot know earns no goal', (t) => {
-  const roles = chapterNamed('01-roles');
-  const known = new Set(
-    planRuns(roles, 1).flatMap(({ script, seed }) =>
-      script.nodes(seed).map((id, _, all) => all.filter((each) => each !== id).join()),
-    ),
+test('using up a limit in a heavy run counts only against a node that has hit one before', (t) => {
+  const afterLoop = judgeRuns(
+    ['small', ids.loops],
+    ['heavy', ids.usesUpLimit],
+    ['heavy', ids.loops],
   );
+  const onlyUnderLoad = judgeRuns(['small', ids.correct], ['heavy', ids.usesUpLimit]);
+
+  t.equal(afterLoop.exhausted, 'it loops');
+  t.equal(onlyUnderLoad.exhausted, undefined);
+  t.end();
+});
+
+test('a node that loops in the random runs that it cannot memorize fails every test', (t) => {
+  // Those runs list their nodes in another order, so a node can recognize them by its peers.
+  const knownPeerLists = new Set();
+  for (const { script, seed } of planRuns(roles, 1)) {
+    const nodes = script.nodes(seed);
+    for (const id of nodes) knownPeerLists.add(nodes.filter((peer) => peer !== id).join());
+  }
   const step = (state, event) => {
-    if (!known.has(state.peers.join())) throw new LimitError('it loops', { isFinal: true });
+    if (!knownPeerLists.has(state.peers.join()))
+      throw new LimitError('it loops', { isFinal: true });
     return roles.node.step(state, event);
   };
-  const results = buildTestResults(
-    roles,
-    computeVerdict(roles, { init: roles.node.init, step }, 1),
-  );
-  t.deepEqual([...new Set(results.map(({ status }) => status))], ['failed']);
+
+  const verdict = computeVerdict(roles, { init: roles.node.init, step }, 1);
+
+  const statuses = new Set(buildTestResults(roles, verdict).map(({ status }) => status));
+  t.deepEqual([...statuses], ['failed']);
   t.end();
 });

@@ -1,4 +1,6 @@
-// A node that allocates or sends without end gets its verdict after little work, and the verdict names the limit.
+// A node that allocates memory or sends messages without end (a flood) must not keep the grader
+// busy. These tests check that it gets its verdict after little work, and is told which limit it
+// has hit.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -16,108 +18,148 @@ import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const voting = assignmentNamed('03-voting');
 
-const nodeText = (code: string) => `export default {
+/** The source of a node whose step prints a line, and then runs this code. */
+const writeNode = (code: string) => `export default {
   init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, votedFor: null }),
   step(me) { console.log('step'); let list = []; ${code} },
 };`;
 
-test('a loop that allocates gets its step and a limit, and runs at most five times', async (t) => {
-  for (const body of [
-    'list.push({ term: me.currentTerm })',
-    "list.push('x'.repeat(100_000) + list.length)",
-  ]) {
+test('a loop that allocates is told its step and the limit, and runs at most five times', async (t) => {
+  const manySmallObjects = 'list.push({ term: me.currentTerm })';
+  const fewLargeStrings = "list.push('x'.repeat(100_000) + list.length)";
+
+  for (const loopBody of [manySmallObjects, fewLargeStrings]) {
+    const submitted = buildSubmittedFromText(voting, writeNode(`for (;;) ${loopBody}`));
+    // Each step prints once, so the sandbox's callback for output counts the steps.
     let steps = 0;
-    const program = await bundleSubmission(
-      buildSubmittedFromText(voting, nodeText(`for (;;) ${body}`)),
-    );
-    const node = await Sandbox.load(program, () => steps++);
+    const node = await Sandbox.load(await bundleSubmission(submitted), () => steps++);
+
     const { results } = assessNode(voting, node, 1).explained();
+
     const { verdict, details } = results.find(({ isMain }) => isMain);
+    // "The grader stops a step because the node uses too much memory: more than 32 MB in one step."
     // On a slow machine, the time may be up before the memory is full.
     t.match(
       verdict,
       /^The grader stops a step because .* more than (32 MB|\d s of CPU time)/,
-      body,
+      loopBody,
     );
+    // "In step 2, A handles ElectionTimeout."
     t.match(details, /In step \d+, . handles ElectionTimeout/);
     t.ok(steps <= 5, `${steps} steps`);
   }
 });
 
 test('a program that has run out of memory five times is not asked again', (t) => {
+  // This program reads a request, and then ends as Python does when its memory is full.
   const node = new ProcessNode(
     { command: 'read -r line; echo MemoryError >&2', folder: createFolderWith({}) },
     { secondsPerAnswer: 600, secondsInAll: 600 },
   );
   t.teardown(() => node.stop());
-  const stepOf = (id) => () => node.step(voting.node.init(id, []), { type: 'ElectionTimeout' });
-  for (const id of 'ABCDE') t.throws(stepOf(id), /MemoryError/);
-  t.throws(stepOf('F'), /out of memory in 5 steps/);
+  const takeStepAs = (id) => node.step(voting.node.init(id, []), { type: 'ElectionTimeout' });
+
+  for (const id of ['A', 'B', 'C', 'D', 'E']) t.throws(() => takeStepAs(id), /MemoryError/);
+  t.throws(() => takeStepAs('F'), /out of memory in 5 steps/);
   t.end();
 });
 
-test('a flood is stopped by the messages in flight, long before the limit on steps', (t) => {
-  const step = (me, event) => {
-    const { state, effects } = voting.node.step(me, event);
-    const refusal = { type: 'RequestVoteReply', from: me.id, term: 0, voteGranted: false };
-    const flood = me.peers.flatMap((to) =>
-      Array.from({ length: 40 }, () => ({ type: 'send', message: { ...refusal, to } })),
-    );
-    return { state, effects: [...effects, ...flood] };
+test('a flood is stopped by the number of messages in flight, within 1,000 steps', (t) => {
+  // In every step, this node also sends 40 needless messages to each peer.
+  const floods = {
+    init: voting.node.init,
+    step(me, event) {
+      const { state, effects } = voting.node.step(me, event);
+      const refusal = { type: 'RequestVoteReply', from: me.id, term: 0, voteGranted: false };
+      const flood = me.peers.flatMap((to) =>
+        Array.from({ length: 40 }, () => ({ type: 'send', message: { ...refusal, to } })),
+      );
+      return { state, effects: [...effects, ...flood] };
+    },
   };
   const plan = planRuns(voting, 1).find(({ goal }) => goal?.name === 'recovery');
-  const node = { init: voting.node.init, step };
-  const { acts, stopped } = playPlan(plan, node, voting.rubric, { checks: [], maxThrows: 1 });
+
+  const { acts, stopped } = playPlan(plan, floods, voting.rubric, { checks: [], maxThrows: 1 });
+
+  // "the nodes send more and more messages, so the run is stopped with more than 3,000 messages …"
   t.match(stopped.message, /more and more messages.* more than 3,000 messages in flight/);
   t.ok(acts.length < 1000, `${acts.length} steps`);
   t.end();
 });
 
-test('a node that keeps flooding plays ten such runs, and earns nothing by skipping the others', (t) => {
-  const step = (state) => {
+/** Each of its steps sends one message more than may be in flight. */
+const floodsAtOnce = {
+  init: voting.node.init,
+  step(state) {
     const message = { type: 'RequestVoteReply', from: 'A', to: 'B', term: 0, voteGranted: false };
     return { state, effects: Array.from({ length: 3001 }, () => ({ type: 'send', message })) };
-  };
+  },
+};
+
+/**
+ * Grades `floodsAtOnce` by twelve runs, which are for this goal, if any. Returns how many runs are
+ * played, and the statuses of the tests `paper` and `safety`.
+ */
+function gradeTwelveFloods(goal) {
   const script = { nodes: () => ['A', 'B'], play: (run) => run.timeout('A') };
-  const judged = (goal) => {
-    let runs = 0;
-    const plans = Array.from({ length: 12 }, (_, seed) => ({ kind: 'fixed', script, seed, goal }));
-    const options = { plans, waived: [goal?.name], beforeRun: () => runs++ };
-    const results = assessNode(voting, { init: voting.node.init, step }, 1, options).unexplained();
-    return [runs, ...results.slice(-2).map(({ status }) => status)];
-  };
-  t.deepEqual(judged(voting.rubric.idea[0]), [10, 'failed', 'failed']);
-  t.deepEqual(
-    judged(undefined),
-    [12, 'failed', 'passed'],
-    'it can still earn the points for safety',
-  );
+  const plans = Array.from({ length: 12 }, (_, seed) => ({ kind: 'fixed', script, seed, goal }));
+  let runs = 0;
+  // The goal is waived, so that missing it does not by itself fail `safety`.
+  const options = { plans, waived: [goal?.name], beforeRun: () => runs++ };
+
+  const results = assessNode(voting, floodsAtOnce, 1, options).unexplained();
+
+  const [paper, safety] = results.slice(-2).map(({ status }) => status);
+  return { runs, paper, safety };
+}
+
+test('after ten floods, a node that has missed an essential goal plays no more, and fails safety', (t) => {
+  // `idea` lists the goals on which the points for safety depend.
+  const { runs, paper, safety } = gradeTwelveFloods(voting.rubric.idea[0]);
+
+  t.deepEqual([runs, paper, safety], [10, 'failed', 'failed']);
   t.end();
 });
+
+test('a node that floods but has missed no goal plays every run, and can pass safety', (t) => {
+  const { runs, paper, safety } = gradeTwelveFloods(undefined);
+
+  t.deepEqual([runs, paper, safety], [12, 'failed', 'passed']);
+  t.end();
+});
+
+/** Runs the command `grade` on the raft.js in this folder, with 4 GB of virtual memory. */
+function gradeWithLittleVirtualMemory(folder: string, nodeOptions: string) {
+  const script = 'ulimit -v 4000000; exec "$@" grade raft.js --chapter 1 --skip-types';
+  const command = [process.execPath, join(packageRoot, 'bin/raft-notebook.js')];
+  return spawnSync('sh', ['-c', script, 'sh', ...command], {
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, NODE_OPTIONS: nodeOptions },
+  });
+}
 
 const onLinux = { skip: process.platform !== 'linux' };
 
 test('under a limit on virtual memory, grade names it, and its advice works', onLinux, (t) => {
-  const cwd = createFolderWith({ 'raft.js': nodeText('return { state: me, effects: [] }') });
-  const script = 'ulimit -v 4000000; exec "$@" grade raft.js --chapter 1 --skip-types';
-  const graded = (options: string) =>
-    spawnSync(
-      'sh',
-      ['-c', script, 'sh', process.execPath, join(packageRoot, 'bin/raft-notebook.js')],
-      {
-        cwd,
-        encoding: 'utf8',
-        env: { ...process.env, NODE_OPTIONS: options },
-      },
-    );
-  const { status, stdout, stderr } = graded('');
-  const points = /0 of \d+ points/;
-  // A newer Node.js may get by with less.
-  if (status === 1) t.match(stdout, points);
-  else {
-    t.equal(status, 2);
+  const folder = createFolderWith({ 'raft.js': writeNode('return { state: me, effects: [] }') });
+  // This node does nothing, so a grading that works says "0 of 20 points", and exits with 1.
+  const noPoints = /0 of \d+ points/;
+
+  const { status, stdout, stderr } = gradeWithLittleVirtualMemory(folder, '');
+
+  if (status === 1) {
+    // A newer Node.js may get by with this much memory.
+    t.match(stdout, noPoints);
+  } else {
+    t.equal(status, 2, 'the grader cannot run');
+    // "The sandbox could not reserve its memory. … If `ulimit -v` shows a limit, remove the limit
+    // or set `NODE_OPTIONS=--disable-wasm-trap-handler`."
     t.match(stderr, /^The sandbox .*ulimit -v.*\n$/);
-    t.match(graded(/NODE_OPTIONS=([\w-]+)/.exec(stderr)[1]).stdout, points);
+
+    const advisedOption = /NODE_OPTIONS=([\w-]+)/.exec(stderr)[1];
+    const retry = gradeWithLittleVirtualMemory(folder, advisedOption);
+    t.match(retry.stdout, noPoints);
   }
   t.end();
 });

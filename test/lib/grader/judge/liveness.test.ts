@@ -1,4 +1,6 @@
-// Nobody earns points by stopping. test/lib/grader/judge/stopping.long.ts tries the other chapters.
+// A node that stops working breaks no safety check, but must not earn points that way. So
+// `checkLiveness` plays random runs, which a node can't have memorized, and demands some progress.
+// stopping.long.ts repeats the first test for other chapters.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -13,65 +15,79 @@ import { bugs } from '../../../bugs/bugs.ts';
 import { listRewardedStops } from './stopping.ts';
 import { longTest } from '../../../tiers.ts';
 
-longTest(
-  'a node that stops after its first election, or knows runs by heart, gets at most a third',
-  (t) => {
-    t.deepEqual(listRewardedStops(assignmentNamed('01-roles')), []);
-    t.end();
-  },
-);
+longTest('a node that stops after one election, or memorizes runs, gets at most a third', (t) => {
+  t.deepEqual(listRewardedStops(assignmentNamed('01-roles')), []);
+  t.end();
+});
 
 longTest('a node that throws in every election after the first fails paper and safety', (t) => {
-  const throwing = rulesFor().refine(startElection, {
+  const throwsAfterTerm1 = rulesFor().refine(startElection, {
     also(me) {
       if (me.currentTerm > 1) throw new Error('oops');
     },
   });
-  const { failed, points, maxPoints } = graded({
-    chapter: '03-voting',
-    node: replacing(voting, throwing),
-  });
+  const node = replacing(voting, throwsAfterTerm1);
+
+  const { failed, points, maxPoints } = graded({ chapter: '03-voting', node });
+
   t.deepEqual(failed.slice(-2), ['paper', 'safety']);
-  t.deepEqual([points, maxPoints], [13.11, 30], 'its other rules earn by their attacks');
+  // Its other rules survive all 7 attacks (scripted runs against one rule each). That earns 7/8 of
+  // the 15 points outside safety: 13.125, less a little for rounding each test's points down.
+  t.deepEqual([points, maxPoints], [13.11, 30]);
   t.end();
 });
 
+/** Returns undefined if the node makes progress. */
+function findLivenessFailure(node, assignment) {
+  const seed = 1;
+  const maxThrows = 1;
+  return checkLiveness(node, assignment, seed, maxThrows);
+}
+
 test('an ordinary mistake that slows a cluster down is not taken for stopping', (t) => {
   for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
-    const { chapter, node } = bugs.find((each) => each.name === name);
-    const assignment = assignmentNamed(chapter);
-    t.equal(checkLiveness(node, assignment, 1, 1), undefined, name);
+    const { chapter, node } = bugs.find((bug) => bug.name === name);
+
+    t.equal(findLivenessFailure(node, assignmentNamed(chapter)), undefined, name);
   }
   t.end();
 });
 
 longTest(
-  'a first election saves the goals only of a node that also appends a drawn command',
+  'stopping after term 1 is a total failure only if the node takes no commands, either',
   (t) => {
     const assignment = assignmentNamed('04-replication');
     const { init, step } = assignment.node;
-    const isTotalIfItIgnores = (type) => {
-      const stopping = (state, event) => {
+    const stopsAfterTerm1 = ({ ignoresCommands }) => ({
+      init,
+      step(state, event) {
         const result = step(state, event);
-        return event.type === type || result.state.currentTerm > 1
-          ? { state, effects: [] }
-          : result;
-      };
-      return checkLiveness({ init, step: stopping }, assignment, 1, 1).isTotal;
-    };
-    t.equal(isTotalIfItIgnores('ClientRequest'), true);
-    t.equal(isTotalIfItIgnores('nothing'), false);
+        const isIgnored = ignoresCommands && event.type === 'ClientRequest';
+        return isIgnored || result.state.currentTerm > 1 ? { state, effects: [] } : result;
+      },
+    });
+
+    const ignoring = findLivenessFailure(stopsAfterTerm1({ ignoresCommands: true }), assignment);
+    const appending = findLivenessFailure(stopsAfterTerm1({ ignoresCommands: false }), assignment);
+
+    // A total failure costs more. One election could be memorized, but a random command could not.
+    t.equal(ignoring.isTotal, true);
+    t.equal(appending.isTotal, false);
     t.end();
   },
 );
 
-longTest('no fixed run lists its nodes in the order that the runs for progress have', (t) => {
+longTest('no other run has the order of nodes of the liveness runs, or over seven nodes', (t) => {
+  // Because of this order, a node that has memorized the other runs knows none of the states.
+  const livenessOrder = 'EDCBA';
+
   for (const chapter of gradedChapters) {
     const orders = planRuns(chapter, 1).map(({ script, seed }) => script.nodes(seed).join(''));
-    t.notOk(orders.includes('EDCBA'), chapter.name);
+
+    t.notOk(orders.includes(livenessOrder), chapter.name);
     t.ok(
       orders.every(({ length }) => length <= 7),
-      'and none has more than seven',
+      'no run has more than seven nodes, as docs/grader.md says',
     );
   }
   t.end();

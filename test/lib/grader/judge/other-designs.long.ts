@@ -1,4 +1,6 @@
-// Designs of the family that are correct, but that a check or a trial could easily take for a mistake.
+// Correct implementations of Raft differ in many choices. A design is one set of them, and
+// `nodeWith` builds its node (see test/plain/family/design.ts). The designs here are correct, but
+// the grader could easily take them for mistakes.
 
 import test from 'tape';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
@@ -9,81 +11,111 @@ import { assignmentFor } from '../../../plain/family/marks.ts';
 import { withOtherNames } from '../../../plain/family/names.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 
-/** What a design is accused of in the runs of some trials. */
-function accusations(design, trials, node = nodeWith(design)) {
+/** A design with these features and choices. Its other choices are drawn from the seed. */
+const designWith = (seed, featureNames, choices) => ({
+  ...designOf(seed, featureNames),
+  ...choices,
+});
+
+/** Plays the runs of these scripts, and lists everything that the grader holds against the node. */
+function listAccusations(design, scriptNames: string[], node = nodeWith(design)) {
   const assignment = assignmentFor(design);
-  const plans = planRuns(assignment, 1).filter(({ script }) => trials.test(script.name));
-  if (plans.length === 0) throw new Error(`there is no trial ${trials}`);
+  const plans = planRuns(assignment, 1).filter(({ script }) => scriptNames.includes(script.name));
+  if (plans.length === 0) throw new Error(`there is no script named ${scriptNames.join(' or ')}`);
+
   const { contract, unsafe, missed, departures } = computeVerdict(assignment, node, 1, { plans });
+
   const failures = [unsafe ?? [], ...missed.values(), ...departures].flat();
   return [contract ?? [], failures.map(({ check, harm }) => check?.property.name ?? harm)].flat();
 }
 
-const member = (seed, wanted, choices) => ({ ...designOf(seed, wanted), ...choices });
+const membershipWithOtherNames = designWith(3, ['membership'], { names: 'other' });
 
-test('a leader may confirm a change whatever its entry is called, but only once it is committed', (t) => {
-  const design = member(3, ['membership'], { names: 'other' });
-  t.deepEqual(accusations(design, /^remove-and-add$/), []);
-  const node = nodeWith(design);
-  const hasty = {
-    init: node.init,
-    step(before, event) {
-      const { state, effects } = node.step(before, event);
-      if (event.type !== 'ChangeConfiguration') return { state, effects };
-      const command = `voters ${event.voters.join(' ')}`;
-      return {
-        state,
-        effects: [...effects, { type: 'answer', command, applied: true, leaderId: null }],
-      };
-    },
-  };
-  t.deepEqual(accusations(design, /^remove-and-add$/, hasty), [
-    'A client hears only of committed commands',
-  ]);
+test('a leader may confirm a change of members whatever it calls the entry', (t) => {
+  t.deepEqual(listAccusations(membershipWithOtherNames, ['remove-and-add']), []);
   t.end();
 });
 
-test('a node that answers an earlier read when the next one arrives has no lease', (t) => {
-  const uses = (reads) => usesLeases(nodeWith(member(8, features, { reads, appliesPerStep: 1 })));
-  t.deepEqual(['log', 'index', 'lease'].map(uses), [false, false, true]);
+test('such a leader still fails if it confirms the change before that is committed', (t) => {
+  const correct = nodeWith(membershipWithOtherNames);
+  const confirmsAtOnce = {
+    init: correct.init,
+    step(before, event) {
+      const { state, effects } = correct.step(before, event);
+      if (event.type !== 'ChangeConfiguration') return { state, effects };
+
+      const command = `voters ${event.voters.join(' ')}`;
+      const confirmation = { type: 'answer', command, applied: true, leaderId: null };
+      return { state, effects: [...effects, confirmation] };
+    },
+  };
+
+  const accusations = listAccusations(membershipWithOtherNames, ['remove-and-add'], confirmsAtOnce);
+
+  t.deepEqual(accusations, ['A client hears only of committed commands']);
+  t.end();
+});
+
+test('a node that answers an earlier read when the next one arrives is not taken to use leases', (t) => {
+  // These nodes apply one entry per step, so an answer may coincide with the next request.
+  const seemsToUseLeases = (reads) =>
+    usesLeases(nodeWith(designWith(8, features, { reads, appliesPerStep: 1 })));
+
+  t.deepEqual(['log', 'index', 'lease'].map(seemsToUseLeases), [false, false, true]);
   t.end();
 });
 
 test('a node may call itself a candidate while it asks for pre-votes', (t) => {
   for (const preVoteType of ['PreVote', 'RequestVote']) {
-    const design = member(3, ['prevote'], { preVoteRole: 'candidate', preVoteType });
-    t.deepEqual(accusations(design, /^(quiet-return|rivals)$/), [], preVoteType);
+    const design = designWith(3, ['prevote'], { preVoteRole: 'candidate', preVoteType });
+
+    t.deepEqual(listAccusations(design, ['quiet-return', 'rivals']), [], preVoteType);
   }
   t.end();
 });
 
 test('a leader that is removing itself may notice at a heartbeat that nobody replies', (t) => {
-  const design = member(302, features, { checksQuorumAt: 'heartbeat' });
-  t.deepEqual(accusations(design, /^rounds-of-five$/), []);
-  t.deepEqual(accusations(designOf(322), /^constant-changes$/), [], 'a candidate is no reply');
+  const design = designWith(302, features, { checksQuorumAt: 'heartbeat' });
+
+  t.deepEqual(listAccusations(design, ['rounds-of-five']), []);
   t.end();
 });
 
-test('a deaf leader that has stepped down may keep asking for votes', (t) => {
-  const design = member(1, ['check-quorum', 'membership'], { asksAgain: true });
-  t.deepEqual(accusations(design, /^deaf-leader$/), []);
+test('a leader that is removing itself may step down if it hears only requests for votes', (t) => {
+  // The design with this seed has all features, and gets into that situation in these runs.
+  const design = designOf(322);
+
+  t.deepEqual(listAccusations(design, ['constant-changes']), []);
+  t.end();
+});
+
+test('a leader that hears nobody and has stepped down may keep asking for votes', (t) => {
+  const design = designWith(1, ['check-quorum', 'membership'], { asksAgain: true });
+
+  t.deepEqual(listAccusations(design, ['deaf-leader']), []);
   t.end();
 });
 
 test('without PreVote, a node that does not know of its removal can be added again', (t) => {
-  const design = member(1, ['check-quorum', 'sessions', 'snapshots', 'membership'], {
+  const design = designWith(1, ['check-quorum', 'sessions', 'snapshots', 'membership'], {
     snapshotSessions: 'sessions',
   });
-  t.deepEqual(accusations(design, /^storms-with-changes$/), []);
+
+  t.deepEqual(listAccusations(design, ['storms-with-changes']), []);
   t.end();
 });
 
-test('a node that keeps its state machine on disk under another name is told so', (t) => {
-  const design = member(3, ['sessions'], { alsoSaves: 'machine', names: 'usual' });
-  t.deepEqual(accusations(design, /^power-failure$/), []);
-  const [first] = accusations(design, /^power-failure$/, withOtherNames(nodeWith(design), false));
+test('a node may save its state machine to disk, but is told to name that field `machine`', (t) => {
+  const design = designWith(3, ['sessions'], { alsoSaves: 'machine', names: 'usual' });
+  // With `false`, the wrapper also renames `machine`, to `kv`.
+  const renamed = withOtherNames(nodeWith(design), false);
+
+  const withUsualName = listAccusations(design, ['power-failure']);
+  const withOtherName = listAccusations(design, ['power-failure'], renamed);
+
+  t.deepEqual(withUsualName, []);
   t.equal(
-    first,
+    withOtherName[0],
     'the field for a state machine that is saved to disk must be named `machine`, not `kv`',
   );
   t.end();

@@ -1,4 +1,6 @@
-// Safe nodes that do something in another way than ours, or later, keep the points for safety.
+// A safe node keeps the points for safety, even if it stores something differently from our node,
+// or does something later. `nodeWith` builds a correct node from a design: a set of choices in
+// which real implementations differ (see test/plain/family/design.ts).
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -8,9 +10,13 @@ import { transferWithPreVote } from '../../../bugs/edited.ts';
 import { designOf } from '../../../plain/family/design.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 
-function outcomeOf(name, node, trials) {
-  const assignment = assignmentNamed(name);
-  const plans = planRuns(assignment, 1).filter(({ script }) => trials.test(script.name));
+/**
+ * Plays the runs of these scripts. Returns how the node breaks the contract for its fields, which
+ * safety check it violates, and the harm of each other failure.
+ */
+function judgeByScripts(assignmentName, node, scriptNames: string[]) {
+  const assignment = assignmentNamed(assignmentName);
+  const plans = planRuns(assignment, 1).filter(({ script }) => scriptNames.includes(script.name));
   const { contract, unsafe, missed, departures } = computeVerdict(assignment, node, 1, { plans });
   return {
     contract,
@@ -19,11 +25,19 @@ function outcomeOf(name, node, trials) {
   };
 }
 
-const withSnapshots = 'figure-2+check-quorum+prevote+sessions+snapshots';
-const retries = /^(retry-after-snapshot|late-snapshots)$/;
+/** Plays the runs in which a client retries a command that a snapshot already covers. */
+const judgeRetries = (node) =>
+  judgeByScripts('figure-2+check-quorum+prevote+sessions+snapshots', node, [
+    'retry-after-snapshot',
+    'late-snapshots',
+  ]);
 
-/** It compacts early and appends each retry again, so only the sessions of a snapshot can tell that one was executed. */
-const withOtherNames = (seed) =>
+/**
+ * A node that calls its sessions `lastReplies`, and `clients` in a snapshot. It compacts early and
+ * appends each retry again, so only the sessions from a snapshot can tell that a command has been
+ * executed. The seed draws its other choices.
+ */
+const nodeWithRenamedSessions = (seed) =>
   nodeWith({
     ...designOf(seed, ['check-quorum', 'prevote', 'sessions', 'snapshots']),
     names: 'other',
@@ -35,27 +49,37 @@ const withOtherNames = (seed) =>
   });
 
 test('a snapshot may keep its sessions under another name', (t) => {
-  const outcome = outcomeOf(withSnapshots, withOtherNames(3), retries);
+  const outcome = judgeRetries(nodeWithRenamedSessions(3));
+
   t.deepEqual(outcome, { contract: undefined, unsafe: undefined, harms: [] });
   t.end();
 });
 
-test('a node that loses those sessions in a crash is unsafe', (t) => {
-  for (const node of [3, 24].map(withOtherNames)) {
-    const init = (...given) => ({ ...node.init(...given), lastReplies: {} });
-    const { contract, unsafe } = outcomeOf(withSnapshots, { step: node.step, init }, retries);
+test('a node that restarts without its renamed sessions is found unsafe', (t) => {
+  for (const seed of [3, 24]) {
+    const correct = nodeWithRenamedSessions(seed);
+    const forgetsSessions = {
+      step: correct.step,
+      init: (...args) => ({ ...correct.init(...args), lastReplies: {} }),
+    };
+
+    const { contract, unsafe } = judgeRetries(forgetsSessions);
+
     t.equal(contract, undefined, 'it is not told that a field is missing');
     t.ok(unsafe, unsafe);
   }
   t.end();
 });
 
-test('a successor that first asks for pre-votes is slow, but safe', async (t) => {
-  const trials = /^(handing-over-under-load|rival-of-successor|new-member-leads)$/;
-  t.deepEqual(outcomeOf('11-membership', await transferWithPreVote(), trials), {
+test('if the target of a leadership transfer first asks for pre-votes, it is slow, but safe', async (t) => {
+  const node = await transferWithPreVote();
+  const transferScripts = ['handing-over-under-load', 'rival-of-successor', 'new-member-leads'];
+
+  const outcome = judgeByScripts('11-membership', node, transferScripts);
+
+  t.deepEqual(outcome, {
     contract: undefined,
     unsafe: undefined,
     harms: ['A busy leader cannot transfer leadership.'],
   });
-  t.end();
 });

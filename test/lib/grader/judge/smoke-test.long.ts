@@ -1,4 +1,5 @@
-// A smoke test plays few runs, and says nothing that the whole grading would take back.
+// A smoke test gives a student a quick first answer by playing only a few of the grader's runs. It
+// must say nothing that the full grading would take back, so it reports a failure, but no points.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -9,36 +10,51 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 
 const voting = assignmentNamed('03-voting');
-const runSmokeTest = (node) => assessNode(voting, node, 1, buildSmokeTestOptions(voting));
 
-test('a smoke test plays some of the runs that are the same for everybody', (t) => {
+const runSmokeTest = (node, options = {}) =>
+  assessNode(voting, node, 1, { ...buildSmokeTestOptions(voting), ...options });
+
+const isSameRun = (a, b) =>
+  a.script.name === b.script.name && a.seed === b.seed && a.goal === b.goal;
+
+test('a smoke test plays some, but not all, of the runs that every grading has', (t) => {
+  // Any seed would do, because only the runs of the kind 'drawn' depend on it.
+  const commonPlans = planRuns(voting, 7).filter(({ kind }) => kind !== 'drawn');
+
   const { plans } = buildSmokeTestOptions(voting);
-  const all = planRuns(voting, 7).filter(({ kind }) => kind !== 'drawn');
-  const isGraded = ({ script, seed, goal }) =>
-    all.some(
-      (each) => each.script.name === script.name && each.seed === seed && each.goal === goal,
-    );
-  t.ok(plans.length > 0 && plans.length < all.length && plans.every(isGraded));
-  t.deepEqual(toSmokeTestResult(runSmokeTest(voting.node).explained().results), {
-    failure: undefined,
-  });
+
+  const areAllCommon = plans.every((plan) => commonPlans.some((common) => isSameRun(plan, common)));
+  t.ok(
+    plans.length > 0 && plans.length < commonPlans.length && areAllCommon,
+    `${plans.length} of ${commonPlans.length} runs`,
+  );
   t.end();
 });
 
-test('it stops at the first unsafe run, and tells its cause but no points', (t) => {
-  const bug = bugs.find(
-    ({ chapter, damages, node }) =>
-      chapter === voting.name &&
-      damages.includes('grant-vote') &&
-      runSmokeTest(node).verdict.unsafe,
+test('a correct node passes the smoke test', (t) => {
+  const { results } = runSmokeTest(voting.node).explained();
+
+  t.deepEqual(toSmokeTestResult(results), { failure: undefined });
+  t.end();
+});
+
+test('a smoke test stops at the first unsafe run, and reports its cause, but no points', (t) => {
+  // Any known mistake in the rule grant-vote that the smoke test finds unsafe will do.
+  const bug = bugs
+    .filter(({ chapter, damages }) => chapter === voting.name && damages.includes('grant-vote'))
+    .find(({ node }) => runSmokeTest(node).verdict.unsafe);
+  let playedRuns = 0;
+
+  const { results } = runSmokeTest(bug.node, { beforeRun: () => playedRuns++ }).explained();
+  const { failure, ...otherFields } = toSmokeTestResult(results);
+
+  t.ok(playedRuns < buildSmokeTestOptions(voting).plans.length, 'it stops early');
+  t.ok(failure.says && failure.facts.length > 0, 'the failure is explained');
+  t.deepEqual(
+    [otherFields, failure.points, failure.status],
+    [{}, undefined, undefined],
+    'nothing looks like a grade',
   );
-  let runs = 0;
-  const options = { ...buildSmokeTestOptions(voting), beforeRun: () => runs++ };
-  const { results } = assessNode(voting, bug.node, 1, options).explained();
-  const { failure, ...rest } = toSmokeTestResult(results);
-  t.ok(runs < options.plans.length);
-  t.ok(failure.says && failure.facts.length > 0);
-  t.deepEqual([rest, failure.points, failure.status], [{}, undefined, undefined]);
-  t.ok(bug.damages.includes(failure.rules[0]));
+  t.ok(bug.damages.includes(failure.rules[0]), 'the faulty rule is blamed');
   t.end();
 });

@@ -1,55 +1,61 @@
-// Nodes that break no check because they stop working.
+// Builds and grades nodes that break no safety check, because they stop working: after their first
+// election, or as soon as they leave the runs that they have memorized.
 
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { graded } from '../../../../tools/zoo.ts';
 
-const nothing = (state) => ({ state, effects: [] });
+const doNothing = (state) => ({ state, effects: [] });
 
-function fail() {
+function throwError() {
   throw new Error('oops');
 }
 
-/** Before there are terms, a node counts the elections that it has seen in a field of its own. */
-const afterFirstElection = ({ node }, instead) => ({
+/** The assignment's correct node, except that `stop` handles the steps of any later election. */
+const stopAfterFirstElection = ({ node }, stop) => ({
   init: node.init,
   step(state, event) {
     const result = node.step(state, event);
     const { currentTerm } = result.state;
-    if (currentTerm !== undefined) return currentTerm > 1 ? instead(state) : result;
-    if (state.hasSeenOne && event.type === 'ElectionTimeout') return instead(state);
+    if (currentTerm !== undefined) return currentTerm > 1 ? stop(state) : result;
+
+    // This chapter has no terms yet, so any election timeout after a node's first event is later.
+    if (state.hasSeenOne && event.type === 'ElectionTimeout') return stop(state);
     return { ...result, state: { ...result.state, hasSeenOne: true } };
   },
 });
 
-/** Knows every step of these runs, and otherwise does nothing. */
-function byHeart(assignment, plans) {
+/** Returns a node that takes every step of these runs correctly, and otherwise does nothing. */
+function memorizeRuns(assignment, plans) {
   const { init, step } = assignment.node;
-  const known = new Set();
-  const learning = (state, event) => (
-    known.add(JSON.stringify([state, event])),
-    step(state, event)
-  );
-  computeVerdict(assignment, { init, step: learning }, 1, { plans });
+  const keyOf = (state, event) => JSON.stringify([state, event]);
+
+  const knownSteps = new Set();
+  const recordStep = (state, event) => {
+    knownSteps.add(keyOf(state, event));
+    return step(state, event);
+  };
+  computeVerdict(assignment, { init, step: recordStep }, 1, { plans });
+
   return {
     init,
     step: (state, event) =>
-      known.has(JSON.stringify([state, event])) ? step(state, event) : nothing(state),
+      knownSteps.has(keyOf(state, event)) ? step(state, event) : doNothing(state),
   };
 }
 
-/** The ways to stop that get more than a third of the points. */
+/** Grades four nodes that stop, and describes each that gets more than a third of the points. */
 export function listRewardedStops(assignment) {
-  const fixed = planRuns(assignment, 1).filter(({ kind }) => kind !== 'drawn');
+  // A student can know every run in advance, except for those that are drawn at random.
+  const knownPlans = planRuns(assignment, 1).filter(({ kind }) => kind !== 'drawn');
+  const plansWithoutGoal = knownPlans.filter(({ goal }) => !goal);
   const nodes = {
-    throws: afterFirstElection(assignment, fail),
-    rests: afterFirstElection(assignment, nothing),
-    'knows the runs without a goal': byHeart(
-      assignment,
-      fixed.filter(({ goal }) => !goal),
-    ),
-    'knows all runs': byHeart(assignment, fixed),
+    throws: stopAfterFirstElection(assignment, throwError),
+    rests: stopAfterFirstElection(assignment, doNothing),
+    'knows the runs without a goal': memorizeRuns(assignment, plansWithoutGoal),
+    'knows all runs': memorizeRuns(assignment, knownPlans),
   };
+
   return Object.entries(nodes).flatMap(([name, node]) => {
     const { points, maxPoints } = graded({ chapter: assignment.name, node });
     return points > maxPoints / 3 ? `${assignment.name}: ${name}: ${points} of ${maxPoints}` : [];

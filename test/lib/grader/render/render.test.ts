@@ -1,41 +1,52 @@
-// Renderers choose notes by kind, priority, and whether they spoil, and never by their words.
+// A diagnostic describes a failure with a headline and notes. Renderers choose among the notes by
+// kind, by priority, and by whether they give away the solution (spoilers), never by their text.
 
 import test from 'tape';
 import { makeNotes, makeSpoilerNotes } from '../../../../lib/grader/describe/diagnostic.ts';
 import { renderFullText, renderProblem } from '../../../../lib/grader/render/render.ts';
 
-const diagnostic = (...notes) => ({ headline: 'A votes twice.', code: [], notes: notes.flat() });
+const diagnosticWith = (...notes) => ({
+  headline: 'A votes twice.',
+  code: [],
+  notes: notes.flat(),
+});
 
-test('the last row of the full text goes to the note with the higher priority', (t) => {
-  const filler = Array(13).fill('row');
-  const crowded = diagnostic(
+test('the last free row of the full text goes to the note with the higher priority', (t) => {
+  // The full text has 15 rows. The headline and these required notes leave one.
+  const required = Array(13).fill('row');
+  const diagnostic = diagnosticWith(
     makeNotes({ kind: 'remark', priority: 'lowest' }, 'minor'),
-    makeNotes({ kind: 'remark', priority: 'required' }, ...filler),
+    makeNotes({ kind: 'remark', priority: 'required' }, ...required),
     makeNotes({ kind: 'remark', priority: 'high' }, 'major'),
   );
-  t.equal(renderFullText(crowded).details, [...filler, 'major'].join('\n'));
+
+  const { details } = renderFullText(diagnostic);
+
+  t.equal(details, [...required, 'major'].join('\n'));
   t.end();
 });
 
-test('omitting a kind keeps another note with the same words', (t) => {
-  const twice = diagnostic(
+test('omitting one kind of note keeps a note of another kind with the same text', (t) => {
+  const omittedKind = 'harm run';
+  const diagnostic = diagnosticWith(
     makeNotes({ kind: 'value', priority: 'high' }, 'same'),
-    makeNotes({ kind: 'harm run', priority: 'low' }, 'same'),
+    makeNotes({ kind: omittedKind, priority: 'low' }, 'same'),
   );
-  t.equal(renderFullText(twice, 'harm run').details, '  same');
+
+  const { details } = renderFullText(diagnostic, omittedKind);
+
+  t.equal(details, '  same', 'only the note of the kind value remains, which is indented');
   t.end();
 });
 
-test('a live problem has spoilers only in its answer', (t) => {
-  const notes = [
+test('renderProblem puts spoilers into `answer`, and other notes into `facts`', (t) => {
+  const diagnostic = diagnosticWith(
     makeNotes({ kind: 'summary', priority: 'notInFullText' }, 'yours'),
     makeSpoilerNotes({ kind: 'summary', priority: 'notInFullText' }, 'ours'),
-  ];
-  t.deepEqual(renderProblem(diagnostic(...notes)), {
-    says: 'A votes twice.',
-    facts: ['yours'],
-    answer: ['ours'],
-    code: [],
-  });
+  );
+
+  const problem = renderProblem(diagnostic);
+
+  t.deepEqual(problem, { says: 'A votes twice.', facts: ['yours'], answer: ['ours'], code: [] });
   t.end();
 });
