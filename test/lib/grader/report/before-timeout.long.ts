@@ -1,4 +1,6 @@
-// When the clock stops a program, its report still has what the runs had found.
+// When a student's program stops answering, its report must still show what the earlier runs found.
+// A plan is the script and the seed of one run. Fixed runs are the same for every student, small
+// runs try every case up to some size, and heavy runs use long logs.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -8,70 +10,105 @@ import { formatTextReport } from '../../../../lib/grader/report/text.ts';
 import { timedProgram } from '../sandbox/timed-program.ts';
 
 const assignment = assignmentNamed('05-conflict-backoff');
-const { init, step: correct } = assignment.node;
-const all = planRuns(assignment, 1);
-const first = (wanted, count) => all.filter(({ kind }) => kind === wanted).slice(0, count);
+const { init, step: correctStep } = assignment.node;
 
+const allPlans = planRuns(assignment, 1);
+const firstPlans = (kind, count) => allPlans.filter((plan) => plan.kind === kind).slice(0, count);
+
+const oneFixedRun = firstPlans('fixed', 1);
+/** Enough small runs to catch a node that votes twice. */
+const smallRuns = firstPlans('small', 60);
+const lastRunWithGoal = allPlans.findLast(({ kind, goal }) => kind === 'fixed' && goal);
+const [heavyRun] = firstPlans('heavy', 1);
+
+/** Forgets its vote whenever it is asked for one. */
 const votesTwice = (me, event) =>
-  correct(event.type === 'RequestVote' ? { ...me, votedFor: null } : me, event);
+  correctStep(event.type === 'RequestVote' ? { ...me, votedFor: null } : me, event);
 
+/** Crashes like a Rust program whenever a heartbeat is due. */
 function panics(me, event) {
-  if (event.type !== 'HeartbeatTimeout') return correct(me, event);
+  if (event.type !== 'HeartbeatTimeout') return correctStep(me, event);
   throw new Error("thread 'main' panicked at main.rs:7:1:\nboom\nnote: run with RUST_BACKTRACE=1");
 }
 
-/** Grades a program that answers in the first runs, and then stalls in the last one. */
-function graded(t, step, before, last) {
-  let stalls = false;
-  const node = timedProgram(t, { init, step }, () => (stalls ? Infinity : 0));
-  const play = (...given) => {
-    stalls = true;
-    last.script.play(...given);
+/**
+ * Grades a program that answers with `step` in the runs `answersIn`, and then never answers in the
+ * run `stallsIn`. Returns the results, the names of the passed tests, and the text report.
+ */
+function gradeStallingProgram(t, { step, answersIn, stallsIn }) {
+  let isStalling = false;
+  const node = timedProgram(t, { init, step }, () => (isStalling ? Infinity : 0));
+  const stallAndPlay = (...args) => {
+    isStalling = true;
+    stallsIn.script.play(...args);
   };
-  const plans = [...before, { ...last, script: { ...last.script, play } }];
-  const { results } = assessNode(assignment, node, 1, { plans, attacks: [] }).explained({
-    traced: node,
-  });
+  const plans = [...answersIn, { ...stallsIn, script: { ...stallsIn.script, play: stallAndPlay } }];
+
+  const assessment = assessNode(assignment, node, 1, { plans, attacks: [] });
+  const { results } = assessment.explained({ traced: node });
+
+  const passed = results.filter(({ status }) => status === 'passed');
   const tests = results.map((result) => ({ ...result, points: 0, maxPoints: 1 }));
   return {
     results,
-    passed: results.filter(({ status }) => status === 'passed').map(({ id }) => id.split('/')[1]),
+    passed: passed.map(({ id }) => id.split('/')[1]),
+    // The report wraps its explanations behind a margin of "│". This joins their lines again.
     text: formatTextReport({ submission: 'node', tests }).replaceAll(/\s+│\s+/g, ' '),
   };
 }
 
-const lastGoal = all.findLast(({ kind, goal }) => kind === 'fixed' && goal);
-const [heavy] = first('heavy', 1);
-
 test('a crash before the timeout is shown with its line, and no test passes', (t) => {
-  const { text, passed } = graded(t, panics, first('fixed', 1), lastGoal);
+  const program = { step: panics, answersIn: oneFixedRun, stallsIn: lastRunWithGoal };
+
+  const { text, passed } = gradeStallingProgram(t, program);
+
+  // "… did not print a line within 10 s; … Before it timed out, the program crashed at main.rs:7:
+  // panicked at main.rs:7:1: boom"
   t.match(text, /within 10 s.*Before it timed out, the program crashed at main.rs:7: .* boom/);
   t.deepEqual(passed, []);
   t.end();
 });
 
-test('a violation before the timeout is shown, but only in its own test', (t) => {
-  const { text, passed, results } = graded(t, votesTwice, first('small', 60), lastGoal);
+test('a second vote before the timeout is shown, but only in the test of safety', (t) => {
+  const program = { step: votesTwice, answersIn: smallRuns, stallsIn: lastRunWithGoal };
+
+  const { text, passed, results } = gradeStallingProgram(t, program);
+
+  // "… did not print a line within 10 s; … This test had already failed before the program timed
+  // out: In step 2, C votes for B in term 1. But in step 6, C votes for A in term 1."
   t.match(text, /within 10 s.*already failed before the program timed out: .* votes for/);
   t.deepEqual(passed, []);
-  t.deepEqual(
-    results.filter(({ details }) => details).map(({ id }) => id),
-    [`${assignment.name}/safety`],
-  );
+  const idsWithDetails = results.filter(({ details }) => details).map(({ id }) => id);
+  t.deepEqual(idsWithDetails, [`${assignment.name}/safety`]);
   t.end();
 });
 
 test('the timeout itself is not shown as an earlier failure', (t) => {
-  const { text } = graded(t, correct, [], lastGoal);
-  t.match(text, /within 10 s/);
+  const program = { step: correctStep, answersIn: [], stallsIn: lastRunWithGoal };
+
+  const { text } = gradeStallingProgram(t, program);
+
+  t.match(text, /did not print a line within 10 s/);
   t.doesNotMatch(text, /Before it timed out|before the program timed out/);
   t.end();
 });
 
-test('a stall in the heavy runs hides neither an earlier violation nor the line of a crash', (t) => {
-  const { passed, text } = graded(t, votesTwice, first('small', 60), heavy);
+test('a stall in a heavy run does not hide an earlier second vote', (t) => {
+  const program = { step: votesTwice, answersIn: smallRuns, stallsIn: heavyRun };
+
+  const { passed, text } = gradeStallingProgram(t, program);
+
   t.notOk(passed.includes('safety'));
-  t.match(text, /votes for/);
-  t.match(graded(t, panics, first('fixed', 1), heavy).text, /The node throws at main.rs:7/);
+  // "In step 2, C votes for B in term 1. But in step 4, C votes for A in term 1."
+  t.match(text, /votes for \w in term/);
+  t.end();
+});
+
+test('a stall in a heavy run does not hide the line of an earlier crash', (t) => {
+  const program = { step: panics, answersIn: oneFixedRun, stallsIn: heavyRun };
+
+  const { text } = gradeStallingProgram(t, program);
+
+  t.match(text, /The node throws at main.rs:7/);
   t.end();
 });

@@ -1,34 +1,26 @@
-// A student's page.
+// The report on a submission as an HTML page. A test's `verdict` is one line that says what is
+// wrong, and the main failure is the one that the student should look at first.
 
 import test from 'tape';
 import { formatHtmlReport } from '../../../../lib/grader/report/html.ts';
 import { typicalReport } from './reports.ts';
 
-test('failures come first, and an exception is explained once, at whatever step it comes', (t) => {
+test('failures come first, and one exception that fails several tests is explained once', (t) => {
   const [passed] = typicalReport.tests;
-  const failed = (name, more) => ({
-    ...passed,
-    name,
-    status: 'failed',
-    verdict: 'it throws',
-    file: 'a.ts',
-    line: 7,
-    ...more,
-  });
+  const threw = { ...passed, status: 'failed', verdict: 'it throws', file: 'a.ts', line: 7 };
   const tests = [
     { ...passed, name: 'good' },
-    failed('late', { details: 'In step 9' }),
-    failed('early', { details: 'In step 1', isMain: true }),
-    failed('other', { verdict: 'it waits', notes: ['it throws'] }),
+    // These two have the same verdict and line, so they are one mistake, although the steps differ.
+    { ...threw, name: 'late', details: 'In step 9' },
+    { ...threw, name: 'early', details: 'In step 1', isMain: true },
+    // This one fails for another reason, and its note only repeats the main failure's verdict.
+    { ...threw, name: 'other', verdict: 'it waits', notes: ['it throws'] },
   ];
+
   const page = formatHtmlReport({ submission: 'ada', tests });
-  t.deepEqual(page.match(/[✓✗] \w+|it throws/g), [
-    '✗ early',
-    '✗ late',
-    'it throws',
-    '✗ other',
-    '✓ good',
-  ]);
+
+  const namesAndExceptions = page.match(/[✓✗] \w+|it throws/g);
+  t.deepEqual(namesAndExceptions, ['✗ early', '✗ late', 'it throws', '✗ other', '✓ good']);
   t.end();
 });
 

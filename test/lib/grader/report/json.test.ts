@@ -1,4 +1,7 @@
-// The JSON of Gradescope, GitHub Classroom, Classroom 50, and Exercism: each fits the schema of its documentation.
+// Reports as JSON for four course platforms: Gradescope, GitHub Classroom, Classroom 50, and
+// Exercism. `listMisreadReports` passes each sample in reports.ts to a reader, and lists those for
+// which the reader throws or gets the wrong totals. The typical sample has two passes and a failure
+// in chapter 3, and a test that never ran in chapter 4. Hostile samples are full of escape codes.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +15,6 @@ import { formatClassroom50Report } from '../../../../lib/grader/report/classroom
 import { formatExercismReport } from '../../../../lib/grader/report/exercism.ts';
 import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope.ts';
 import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
-import type { TestResult } from '../../../../lib/grader/report/report.ts';
 import {
   allMissingReport,
   allPassedReport,
@@ -27,150 +29,145 @@ import {
 } from './reports.ts';
 import { listMisreadReports } from './same-verdict.ts';
 
-/** Reads JSON and throws unless it fits the schema. */
-function readerOf<T>(schema: string): (text: string) => T {
-  const file = join(__dirname, 'schemas', `${schema}.schema.json`);
-  const read: unknown = JSON.parse(readFileSync(file, 'utf8'));
-  if (typeof read !== 'object' || read === null) throw new Error(`${file} is not a schema`);
+/** Returns a function that parses JSON, and throws unless it fits the platform's schema. */
+function createStrictParser(platform) {
+  const file = join(__dirname, 'schemas', `${platform}.schema.json`);
   const ajv = new Ajv2020({
     allErrors: true,
     strict: true,
     strictTypes: false,
     strictRequired: false,
   });
-  const validate = ajv.compile<T>(read);
+  const validate = ajv.compile(JSON.parse(readFileSync(file, 'utf8')));
+
   return (text) => {
-    const value: unknown = JSON.parse(text);
+    const value = JSON.parse(text);
     if (!validate(value)) throw new Error(ajv.errorsText(validate.errors));
     return value;
   };
 }
 
-const sum = (numbers: readonly number[]) => numbers.reduce((total, each) => total + each, 0);
+const parseGradescope = createStrictParser('gradescope');
+const parseClassroom = createStrictParser('classroom');
+const parseExercism = createStrictParser('exercism');
 
-interface Gradescope {
-  score: number;
-  execution_time: number;
-  output?: string;
-  output_format: string;
-  tests: {
-    score: number;
-    max_score: number;
-    status: string;
-    name: string;
-    name_format: string;
-    number: string;
-    output: string;
-    output_format: string;
-  }[];
-}
-const readGradescope = readerOf<Gradescope>('gradescope');
+// Each of these formats a report for a platform, and parses the text again.
+const toGradescope = (report) => parseGradescope(formatGradescopeReport(report));
+const toClassroom = (report) => parseClassroom(formatClassroomReport(report));
+const toClassroom50 = (report) => JSON.parse(formatClassroom50Report(report, fromClassroom50));
+const toExercism = (report) => parseExercism(formatExercismReport(report));
 
-test("a reader of Gradescope's results sees every verdict and every point of every report", (t) => {
-  const wrong = listMisreadReports((report) => {
-    const { score, tests, output_format } = readGradescope(formatGradescopeReport(report));
-    const passed = tests.filter(({ status }) => status === 'passed').length;
+const sum = (numbers) => numbers.reduce((total, each) => total + each, 0);
+
+const isSuccess = ({ error, tests }) => !error && tests.length > 0 && tests.every(isPassed);
+
+test('Gradescope gets the right passes and points for every sample, all as plain text', (t) => {
+  const misread = listMisreadReports((report) => {
+    const { score, tests, output_format } = toGradescope(report);
+
     const points = sum(tests.map((each) => each.score));
-    if (Math.abs(points - score) > 1e-9) throw new Error(`${score} is not ${points}`);
+    if (Math.abs(points - score) > 1e-9) {
+      throw new Error(`the score is ${score}, but the tests add up to ${points}`);
+    }
+
     const formats = tests.flatMap((each) => [each.name_format, each.output_format]);
     if ([output_format, ...formats].some((format) => format !== 'text')) {
       throw new Error('Gradescope would render what a submission says');
     }
-    return {
-      passed,
-      failed: tests.length - passed,
-      points,
-      maxPoints: sum(tests.map((each) => each.max_score)),
-    };
+
+    const passed = tests.filter(({ status }) => status === 'passed').length;
+    const maxPoints = sum(tests.map((each) => each.max_score));
+    return { passed, failed: tests.length - passed, points, maxPoints };
   });
-  t.deepEqual(wrong, []);
+
+  t.deepEqual(misread, []);
   t.end();
 });
 
-test("Gradescope's tests are numbered by chapter, and a failure says what is known", (t) => {
-  const { tests, execution_time } = readGradescope(formatGradescopeReport(typicalReport));
-  t.deepEqual(
-    tests.map(({ number }) => number),
-    ['3.1', '3.2', '3.3', '4.1'],
-  );
-  t.equal(execution_time, 0.036, 'in seconds');
-  t.ok(tests[2]?.output.startsWith('it votes for two candidates in one term\n\n  votedFor'));
-  t.equal(tests[1]?.output, 'as recorded');
-  t.equal(readGradescope(formatGradescopeReport(emptyReport)).score, 0);
-  t.ok(readGradescope(formatGradescopeReport(brokenSubmissionReport)).output?.includes('TS1005'));
+test("Gradescope's tests are numbered by chapter, and each has its explanation", (t) => {
+  const { tests, execution_time } = toGradescope(typicalReport);
+
+  const numbers = tests.map(({ number }) => number);
+  const [, pass, failure] = tests;
+  t.deepEqual(numbers, ['3.1', '3.2', '3.3', '4.1']);
+  t.equal(execution_time, 0.036, 'three tests of 12 ms each, in seconds');
+  t.ok(failure.output.startsWith('it votes for two candidates in one term\n\n  votedFor'));
+  t.equal(pass.output, 'as recorded');
   t.end();
 });
 
-interface Classroom {
-  status: string;
-  max_score: number;
-  tests: { status: string; score: number; message: string; name: string }[];
-}
-const readClassroom = readerOf<Classroom>('classroom');
+test('Gradescope gets a score of 0 for a report without tests', (t) => {
+  t.equal(toGradescope(emptyReport).score, 0);
+  t.end();
+});
 
-test("a reader of GitHub Classroom's result sees every verdict and every point of every report", (t) => {
-  const wrong = listMisreadReports((report) => {
-    const { status, max_score, tests } = readClassroom(formatClassroomReport(report));
+test("Gradescope gets the compiler's error for a submission that could not run", (t) => {
+  t.ok(toGradescope(brokenSubmissionReport).output.includes('error TS1005'));
+  t.end();
+});
+
+test('GitHub Classroom gets the right passes and points for every sample', (t) => {
+  const misread = listMisreadReports((report) => {
+    const { status, max_score, tests } = toClassroom(report);
+
     const passed = tests.filter((each) => each.status === 'pass').length;
-    if ((status === 'pass') !== (passed === report.tests.length && passed > 0 && !report.error)) {
-      throw new Error(status);
-    }
+    const shouldPass = passed === report.tests.length && passed > 0 && !report.error;
+    if ((status === 'pass') !== shouldPass) throw new Error(`the overall status is ${status}`);
+
     const points = sum(tests.map(({ score }) => score));
     return { passed, failed: tests.length - passed, points, maxPoints: max_score };
   });
-  t.deepEqual(wrong, []);
+
+  t.deepEqual(misread, []);
   t.end();
 });
 
-test("the step's output for GitHub Classroom is one line that decodes to the result", (t) => {
-  for (const report of [
-    typicalReport,
-    emptyReport,
-    brokenSubmissionReport,
-    longReport,
-    createHostileReport(1),
-  ]) {
+test("the workflow step's output for GitHub Classroom is one line: the result in base64", (t) => {
+  const hostileReport = createHostileReport(1);
+  const reports = [typicalReport, emptyReport, brokenSubmissionReport, longReport, hostileReport];
+
+  for (const report of reports) {
     const line = formatClassroomOutput(report);
-    const [, encoded = ''] = /^result=([A-Za-z0-9+/]+=*)\n$/.exec(line) ?? [];
-    t.equal(
-      atob(encoded),
-      formatClassroomReport(report),
-      'also for a reader that knows only bytes',
-    );
-    t.ok(encoded.length < 128 * 1024, 'it fits an environment variable');
+
+    // "result=<base64>\n"
+    const encoded = /^result=([A-Za-z0-9+/]+=*)\n$/.exec(line)?.[1] ?? '';
+    t.equal(atob(encoded), formatClassroomReport(report), 'even atob, without UTF-8, decodes it');
+    t.ok(encoded.length < 128 * 1024, 'it fits into an environment variable on Linux');
   }
   t.end();
 });
 
-test("GitHub Classroom's reporter prints nothing that the runner would take for a command", (t) => {
+test("GitHub Classroom's reporter prints nothing that GitHub Actions takes for a command", (t) => {
+  // A command looks like "::error::x" or "##[error]x".
+  const isCommand = (line) => /^\s*::|##\[/.test(line);
+
   for (let seed = 0; seed < 300; seed++) {
-    const { tests } = readClassroom(formatClassroomReport(createHostileReport(seed)));
-    const printed = tests.flatMap(({ name, message }) => `${name}\n${message}`.split('\n'));
-    const commands = printed.filter((each) => /^\s*::|##\[/.test(each));
+    const { tests } = toClassroom(createHostileReport(seed));
+
+    const printedLines = tests.flatMap(({ name, message }) => `${name}\n${message}`.split('\n'));
+    const commands = printedLines.filter(isCommand);
     if (commands.length > 0) t.fail(`seed ${seed}: ${JSON.stringify(commands)}`);
   }
-  t.equal(readClassroom(formatClassroomReport(allPassedReport)).status, 'pass');
-  t.equal(readClassroom(formatClassroomReport(brokenSubmissionReport)).status, 'error');
-  t.equal(readClassroom(formatClassroomReport(emptyReport)).status, 'error');
-  t.equal(readClassroom(formatClassroomReport(typicalReport)).status, 'fail');
   t.end();
 });
 
-const readClassroom50 = (report) => JSON.parse(formatClassroom50Report(report, fromClassroom50));
+test("GitHub Classroom's status is pass or fail, or error if there was nothing to run", (t) => {
+  t.equal(toClassroom(allPassedReport).status, 'pass');
+  t.equal(toClassroom(brokenSubmissionReport).status, 'error');
+  t.equal(toClassroom(emptyReport).status, 'error');
+  t.equal(toClassroom(typicalReport).status, 'fail');
+  t.end();
+});
 
-const hasWholePoints = ({ score, 'max-score': most }) =>
-  Number.isInteger(score) && Number.isInteger(most) && 0 <= score && score <= most;
+test("Classroom 50's result identifies the submission, and has no field of our own", (t) => {
+  const { datetime, ...otherFields } = toClassroom50(typicalReport);
+  // The next tests check these fields.
+  for (const field of ['tests', 'score', 'max-score']) delete otherFields[field];
 
-test("Classroom 50's result says whose it is, and has no field of our own", (t) => {
-  const {
-    datetime,
-    tests: _,
-    score: __,
-    'max-score': ___,
-    ...about
-  } = readClassroom50(typicalReport);
+  // "2027-01-04T22:02:26Z", without milliseconds.
   t.match(datetime, /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
-  t.deepEqual(about, {
+  // All but the schema come from the environment variables in `fromClassroom50`.
+  t.deepEqual(otherFields, {
     schema: 'classroom50/result/v1',
     classroom: 'systems',
     assignment: 'voting',
@@ -184,73 +181,90 @@ test("Classroom 50's result says whose it is, and has no field of our own", (t) 
   t.end();
 });
 
-test('Classroom 50 gets named tests and whole points, and sees a success only if there is one', (t) => {
-  const wrong = everyReport.filter(([, report]) => {
-    const result = readClassroom50(report);
-    const isSuccess = !report.error && report.tests.length > 0 && report.tests.every(isPassed);
-    return !(
+const hasWholePoints = ({ score, 'max-score': maxScore }) =>
+  Number.isInteger(score) && Number.isInteger(maxScore) && 0 <= score && score <= maxScore;
+
+const hasNameAndOutcome = (each) => each['test-name'] && typeof each.passed === 'boolean';
+
+test('Classroom 50 gets named tests, whole points, and the right outcome for every sample', (t) => {
+  const isFormattedCorrectly = (report) => {
+    const result = toClassroom50(report);
+    const roundingError = Math.abs(result.score - computeScore(report.tests).points);
+    // Classroom 50 sees a success whenever no test fails, even if there are no tests.
+    const looksLikeSuccess = result.tests.every(({ passed }) => passed);
+    return (
       [result, ...result.tests].every(hasWholePoints) &&
-      Math.abs(result.score - computeScore(report.tests).points) <= 0.5 &&
-      result.tests.every((each) => each['test-name'] && typeof each.passed === 'boolean') &&
-      result.tests.every(({ passed }) => passed) === isSuccess
+      roundingError <= 0.5 &&
+      result.tests.every(hasNameAndOutcome) &&
+      looksLikeSuccess === isSuccess(report)
     );
-  });
-  t.deepEqual(
-    wrong.map(([name]) => name),
-    [],
-  );
+  };
+
+  const wrongSamples = everyReport
+    .filter(([, report]) => !isFormattedCorrectly(report))
+    .map(([name]) => name);
+
+  t.deepEqual(wrongSamples, []);
   t.end();
 });
 
 test('for Classroom 50, small points add up before they are rounded', (t) => {
-  const small = { ...allPassedReport.tests[0], points: 0.4, maxPoints: 1.4 };
-  const result = readClassroom50({ submission: 'ada', tests: Array(5).fill(small) });
+  const smallTest = { ...allPassedReport.tests[0], points: 0.4, maxPoints: 1.4 };
+
+  const result = toClassroom50({ submission: 'ada', tests: Array(5).fill(smallTest) });
+
+  // 5 × 0.4 of 5 × 1.4 points. Rounding each test first would give 0 of 5.
   t.deepEqual([result.score, result['max-score']], [2, 7]);
   t.end();
 });
 
-interface Exercism {
-  status: string;
-  message?: string;
-  tests?: { name: string; status: string; message?: string }[];
-}
-const readExercism = readerOf<Exercism>('exercism');
+test('Exercism gets the right passes for every sample, and no message over its limit', (t) => {
+  const misread = listMisreadReports((report) => {
+    const { status, message, tests = [] } = toExercism(report);
 
-test("a reader of Exercism's results sees every verdict of every report", (t) => {
-  const wrong = listMisreadReports((report) => {
-    const { status, message, tests = [] } = readExercism(formatExercismReport(report));
-    const longest = Math.max(0, ...[message, ...tests.map((each) => each.message)].map(bytes));
-    if (longest > 65_535) throw new Error(`a message of ${longest} bytes`);
-    if (report.error !== undefined && status !== 'error') throw new Error(status);
-    // An error stands for all tests, and only a report that has one itself may have passes.
-    const seen =
-      status === 'error' && report.error !== undefined
-        ? report.tests.filter(isPassed)
-        : tests.filter((each) => each.status === 'pass');
-    const all = status === 'error' ? report.tests : tests;
-    // The format knows no points.
-    return { passed: seen.length, failed: all.length - seen.length, ...computeScore(report.tests) };
+    const messages = [message, ...tests.map((each) => each.message)];
+    const mostBytes = Math.max(...messages.map((text = '') => Buffer.byteLength(text)));
+    if (mostBytes > 65_535) throw new Error(`a message of ${mostBytes} bytes`);
+
+    const hasError = report.error !== undefined;
+    if (hasError && status !== 'error') throw new Error(`the overall status is ${status}`);
+
+    // The status `error` comes without tests, so they are counted in the report instead. It may
+    // hide passes only if the report itself has an error.
+    const passes = hasError
+      ? report.tests.filter(isPassed)
+      : tests.filter((each) => each.status === 'pass');
+    const total = status === 'error' ? report.tests.length : tests.length;
+    // The format has no points, so these are copied from the report.
+    return { passed: passes.length, failed: total - passes.length, ...computeScore(report.tests) };
   });
-  t.deepEqual(wrong, []);
+
+  t.deepEqual(misread, []);
   t.end();
 });
 
-const bytes = (text = ''): number => Buffer.byteLength(text);
+test('Exercism gets a status for each test, and a message for a failure but not a pass', (t) => {
+  const { status, message, tests } = toExercism(typicalReport);
 
-test("Exercism's tests say what is known of a failure", (t) => {
-  const { status, message, tests = [] } = readExercism(formatExercismReport(typicalReport));
+  const [pass, , failure] = tests;
   t.deepEqual(
     [status, ...tests.map((each) => each.status)],
     ['fail', 'pass', 'pass', 'fail', 'error'],
+    'the overall status, and then those of the four tests, of which the last never ran',
   );
   t.equal(message, undefined);
-  t.equal(tests[0]?.message, undefined);
-  t.ok(tests[2]?.message?.startsWith('it votes for two candidates in one term'));
-  t.equal(readExercism(formatExercismReport(allPassedReport)).status, 'pass');
+  t.equal(pass.message, undefined);
+  t.ok(failure.message.startsWith('it votes for two candidates in one term'));
+  t.end();
+});
+
+test("Exercism's status is pass if every test passes", (t) => {
+  t.equal(toExercism(allPassedReport).status, 'pass');
   t.end();
 });
 
 test('the first failure, which is all that Exercism shows, also explains the main failure', (t) => {
+  // The main failure is the one to fix first. Without `finding` and `isMain`, this one is not it.
   const consequence = {
     ...failedResult,
     id: 'paper',
@@ -267,35 +281,42 @@ test('the first failure, which is all that Exercism shows, also explains the mai
     isMain: true,
   };
 
-  const { tests } = readExercism(
-    formatExercismReport({ submission: 'ada', tests: [consequence, cause] }),
-  );
+  const { tests } = toExercism({ submission: 'ada', tests: [consequence, cause] });
 
+  // "It also fails this test. … Start with this failure: Safety\n\nIt counts twice. …"
   t.match(tests[0].message, /^It also fails.*Start with this failure: Safety\n\nIt counts twice/s);
   t.doesNotMatch(tests[1].message, /Start with this failure/);
   t.end();
 });
 
-test('a submission of which no test can run is one error for Exercism', (t) => {
-  const verdict = 'it does not type-check: line 40: TS2322';
-  const alike = ['a', 'b'].map((id) => ({ ...failedResult, id, name: id, verdict }));
-  const resultOf = (tests: readonly TestResult[]) =>
-    readExercism(formatExercismReport({ submission: 'ada', tests }));
-  const { status, message, tests } = resultOf(alike);
+const typeError = 'it does not type-check: line 40: TS2322';
+const identicalFailures = ['a', 'b'].map((id) => ({
+  ...failedResult,
+  id,
+  name: id,
+  verdict: typeError,
+}));
+
+test('if all tests fail for the same reason, Exercism gets one error instead of tests', (t) => {
+  const { status, message, tests } = toExercism({ submission: 'ada', tests: identicalFailures });
+
   t.deepEqual([status, tests], ['error', undefined]);
-  t.ok(message?.startsWith(`${verdict}\n`), 'that says why');
-  t.equal(
-    resultOf([...alike, ...allMissingReport.tests]).status,
-    'error',
-    "a course's own tests are missing",
-  );
-  t.equal(resultOf([...alike, failedResult]).status, 'fail', 'two different failures are no error');
-  t.equal(
-    resultOf([...alike, ...allPassedReport.tests]).status,
-    'fail',
-    'nor is one beside a pass',
-  );
-  t.equal(readExercism(formatExercismReport(allMissingReport)).message, 'No test ran.');
-  t.ok(readExercism(formatExercismReport(brokenSubmissionReport)).message?.includes('TS1005'));
+  t.ok(message.startsWith(`${typeError}\n`), 'the error gives the reason');
+  t.end();
+});
+
+test('identical failures are one error for Exercism only if no other test ran', (t) => {
+  const statusWith = (otherTests) =>
+    toExercism({ submission: 'ada', tests: [...identicalFailures, ...otherTests] }).status;
+
+  t.equal(statusWith(allMissingReport.tests), 'error', 'with tests that never ran');
+  t.equal(statusWith([failedResult]), 'fail', 'with a different failure');
+  t.equal(statusWith(allPassedReport.tests), 'fail', 'with passes');
+  t.end();
+});
+
+test("if no test ran, Exercism's message says so, or gives the compiler's error", (t) => {
+  t.equal(toExercism(allMissingReport).message, 'No test ran.');
+  t.ok(toExercism(brokenSubmissionReport).message.includes('error TS1005'));
   t.end();
 });

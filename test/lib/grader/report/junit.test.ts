@@ -1,4 +1,7 @@
-// JUnit's XML, as a strict XML reader reads it, and in the order of Jenkins' schema.
+// Reports as JUnit XML, checked with a strict XML parser and against Jenkins' schema.
+// `listMisreadReports` passes each sample in reports.ts to a reader, and lists those for which the
+// reader throws or gets the wrong totals. The typical sample has two passes and a failure in
+// chapter 3, and a test that never ran in chapter 4.
 
 import { SaxesParser } from 'saxes';
 import test from 'tape';
@@ -13,10 +16,11 @@ interface Element {
   text: string;
 }
 
-/** Throws at anything that is not well formed. */
+/** Returns the root. Throws if the XML is malformed, or has anything but elements and text. */
 function readXml(document: string): Element {
   const outside: Element = { name: '', attributes: {}, children: [], text: '' };
   const open = [outside];
+
   const parser = new SaxesParser();
   parser.on('error', (error) => {
     throw error;
@@ -37,11 +41,13 @@ function readXml(document: string): Element {
     });
   }
   parser.write(document).close();
+
   const [root] = outside.children;
   if (!root) throw new Error('there is no element');
   return root;
 }
 
+/** The attributes that an element must and may have, and its allowed children, in order. */
 interface Shape {
   readonly required: readonly string[];
   readonly optional: readonly string[];
@@ -76,83 +82,113 @@ const shapes: Readonly<Record<string, Shape>> = {
   'system-err': text,
 };
 
-/** Throws when an element, an attribute or the order of the children is not what the schema says. */
-function checkShape({ name, attributes, children, text: inner }: Element): void {
+/** Throws unless the element and its descendants fit `shapes`. */
+function checkShape({ name, attributes, children, text: innerText }: Element): void {
   const shape = shapes[name];
   if (!shape) throw new Error(`unknown element ${name}`);
+
   const keys = Object.keys(attributes);
   const lacking = shape.required.filter((key) => !keys.includes(key));
   const unknown = keys.filter((key) => ![...shape.required, ...shape.optional].includes(key));
-  if (lacking.length + unknown.length > 0) throw new Error(`${name}: ${[lacking, unknown].join()}`);
-  if (attributes['time'] && !/^\d+\.\d{3}$/.test(attributes['time'])) throw new Error('time');
-  const places = children.map((child) => shape.children.indexOf(child.name));
-  if (places.includes(-1)) throw new Error(`${name} holds what it may not`);
-  if (places.some((place, index) => place < (places[index - 1] ?? 0))) throw new Error('order');
-  if (shape.children.length > 0 && inner.trim() !== '') throw new Error(`${name} holds text`);
+  if (lacking.length > 0) throw new Error(`${name} lacks the attributes ${lacking.join()}`);
+  if (unknown.length > 0) throw new Error(`${name} has the unknown attributes ${unknown.join()}`);
+
+  // A time has three decimals: "0.036".
+  const { time } = attributes;
+  if (time && !/^\d+\.\d{3}$/.test(time)) throw new Error(`${name} has the invalid time ${time}`);
+
+  const ranks = children.map((child) => shape.children.indexOf(child.name));
+  const isOutOfOrder = ranks.some((rank, index) => rank < (ranks[index - 1] ?? 0));
+  if (ranks.includes(-1)) throw new Error(`${name} has a child that is not allowed`);
+  if (isOutOfOrder) throw new Error(`the children of ${name} are out of order`);
+  if (shape.children.length > 0 && innerText.trim() !== '') throw new Error(`${name} holds text`);
+
   children.forEach(checkShape);
 }
 
-const named = ({ children }: Element, name: string): Element[] =>
+const childrenNamed = ({ children }: Element, name: string): Element[] =>
   children.filter((child) => child.name === name);
 
-test('a reader of the JUnit XML sees every verdict and every point of every report', (t) => {
-  const wrong = listMisreadReports((report) => {
+/** Adds up the values of the suites' properties with this name. */
+const sumProperty = (suites: Element[], name: string): number =>
+  suites
+    .flatMap((suite) => childrenNamed(suite, 'properties'))
+    .flatMap(({ children }) => children)
+    .filter(({ attributes }) => attributes.name === name)
+    .reduce((total, { attributes }) => total + Number(attributes.value), 0);
+
+test('the JUnit XML of every sample fits the schema, and has the right passes and points', (t) => {
+  const misread = listMisreadReports((report) => {
     const root = readXml(formatJUnitReport(report));
     checkShape(root);
-    const suites = named(root, 'testsuite');
-    const cases = suites.flatMap((suite) => named(suite, 'testcase'));
-    const bad = (kind: string) => cases.filter((each) => named(each, kind).length > 0).length;
+
+    const suites = childrenNamed(root, 'testsuite');
+    const cases = suites.flatMap((suite) => childrenNamed(suite, 'testcase'));
+    const countCasesWith = (name) =>
+      cases.filter((each) => childrenNamed(each, name).length > 0).length;
+    const failures = countCasesWith('failure');
+    const errors = countCasesWith('error');
+
     const declared = ['tests', 'failures', 'errors'].map((key) => Number(root.attributes[key]));
-    const counted = [cases.length, bad('failure'), bad('error')];
-    if (declared.join() !== counted.join())
-      throw new Error(`${counted.join()} of ${declared.join()}`);
-    const properties = suites
-      .flatMap((suite) => named(suite, 'properties'))
-      .flatMap(({ children }) => children);
-    const sum = (name: string) =>
-      properties
-        .filter(({ attributes }) => attributes['name'] === name)
-        .reduce((total, { attributes }) => total + Number(attributes['value']), 0);
-    const failed = bad('failure') + bad('error');
+    const counted = [cases.length, failures, errors];
+    if (declared.join() !== counted.join()) {
+      throw new Error(
+        `tests, failures, errors: ${declared.join()} declared, ${counted.join()} found`,
+      );
+    }
+
     return {
-      passed: cases.length - failed,
-      failed,
-      points: sum('points'),
-      maxPoints: sum('maxPoints'),
+      passed: cases.length - failures - errors,
+      failed: failures + errors,
+      points: sumProperty(suites, 'points'),
+      maxPoints: sumProperty(suites, 'maxPoints'),
     };
   });
-  t.deepEqual(wrong, []);
+
+  t.deepEqual(misread, []);
   t.end();
 });
 
-test('JUnit XML has a suite for each chapter, and a failure says what is known', (t) => {
-  const root = readXml(formatJUnitReport(typicalReport));
-  t.deepEqual(
-    root.children.map(({ attributes }) => attributes['name']),
-    ['03-voting', '04-replication'],
-  );
-  const [voting, replication] = root.children;
-  t.equal(voting?.attributes['file'], 'chapters/03-voting/exercise.ts');
-  t.notOk(replication && 'file' in replication.attributes, 'no file was handed in');
-  t.equal(voting?.attributes['time'], '0.036', 'in seconds');
-  const failure = voting?.children.at(-1)?.children[0];
-  t.deepEqual(
-    { ...failure?.attributes },
-    {
-      type: 'grant-vote',
-      message: 'it votes for two candidates in one term',
-    },
-  );
-  t.ok(failure?.text.includes('votedFor  is       "C"'), 'the details are there, as they are');
-  const missing = replication?.children.at(-1)?.children[0];
-  t.equal(missing?.name, 'error');
-  t.equal(missing?.attributes['message'], 'never ran');
+test('JUnit XML has a suite for each chapter, with its file and its time', (t) => {
+  const suites = readXml(formatJUnitReport(typicalReport)).children;
+
+  const names = suites.map(({ attributes }) => attributes.name);
+  const [voting, replication] = suites;
+  t.deepEqual(names, ['03-voting', '04-replication']);
+  t.equal(voting.attributes.file, 'chapters/03-voting/exercise.ts');
+  t.notOk('file' in replication.attributes, 'no file was handed in for chapter 4');
+  t.equal(voting.attributes.time, '0.036', 'three tests of 12 ms each, in seconds');
   t.end();
 });
 
-test('JUnit XML holds the error of a submission that could not run', (t) => {
+test('a failure in JUnit XML has the rule to blame, what is wrong, and the details', (t) => {
+  const [voting] = readXml(formatJUnitReport(typicalReport)).children;
+
+  const failedCase = voting.children.at(-1);
+  const [failure] = failedCase.children;
+  t.deepEqual(
+    { ...failure.attributes },
+    { type: 'grant-vote', message: 'it votes for two candidates in one term' },
+  );
+  t.ok(failure.text.includes('votedFor  is       "C"'), 'the details keep their spaces');
+  t.end();
+});
+
+test('a test that never ran is an error in JUnit XML', (t) => {
+  const [, replication] = readXml(formatJUnitReport(typicalReport)).children;
+
+  const missingCase = replication.children.at(-1);
+  const [outcome] = missingCase.children;
+  t.equal(outcome.name, 'error');
+  t.equal(outcome.attributes.message, 'never ran');
+  t.end();
+});
+
+test("JUnit XML has the compiler's error for a submission that could not run", (t) => {
   const [suite] = readXml(formatJUnitReport(brokenSubmissionReport)).children;
-  t.equal(suite?.children.at(-1)?.name, 'system-err');
-  t.ok(suite?.children.at(-1)?.text.includes('error TS1005: expected "}"'));
+
+  const lastChild = suite.children.at(-1);
+  t.equal(lastChild.name, 'system-err');
+  t.ok(lastChild.text.includes('error TS1005: expected "}"'));
   t.end();
 });

@@ -1,4 +1,5 @@
-// The points of each test, and which tests must have run.
+// A manifest (points.json) lists the tests that must run in each chapter, and what each is worth.
+// These tests read manifests, and use them to turn test results into points.
 
 import test from 'tape';
 import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
@@ -8,16 +9,18 @@ import {
   assignPoints,
 } from '../../../../lib/grader/report/manifest.ts';
 
-const text = `{
-  "03-voting": { "one-vote-a-term": 2, "clean-election": 0.5 },
-  "04-replication": { "first-entry": 3 }
-}`;
-const manifest = validatePointsManifest(JSON.parse(text), 'points.json');
+const readManifest = (json) => validatePointsManifest(json, 'points.json');
 
+const manifest = readManifest({
+  '03-voting': { 'one-vote-a-term': 2, 'clean-election': 0.5 },
+  '04-replication': { 'first-entry': 3 },
+});
+
+/** A result that has no points yet. The ID is `<chapter>/<test>`. */
 const result = (id: string, status: UnscoredResult['status'] = 'passed'): UnscoredResult => ({
   id,
   name: formatTestName(id),
-  chapter: id.split('/')[0] ?? '',
+  chapter: id.split('/')[0],
   status,
   verdict: 'as recorded',
   details: '',
@@ -25,38 +28,41 @@ const result = (id: string, status: UnscoredResult['status'] = 'passed'): Unscor
 });
 
 test('a manifest keeps the order of its chapters and tests', (t) => {
-  t.deepEqual(
-    [...manifest.chapters].map(([chapter, tests]) => [chapter, ...tests]),
-    [
-      ['03-voting', ['one-vote-a-term', 2], ['clean-election', 0.5]],
-      ['04-replication', ['first-entry', 3]],
-    ],
-  );
+  const entries = [...manifest.chapters].map(([chapter, tests]) => [chapter, ...tests]);
+
+  t.deepEqual(entries, [
+    ['03-voting', ['one-vote-a-term', 2], ['clean-election', 0.5]],
+    ['04-replication', ['first-entry', 3]],
+  ]);
   t.end();
 });
 
-test('a manifest with a mistake says where it is', (t) => {
-  const reading = (wrong: string) => () => validatePointsManifest(JSON.parse(wrong), 'points.json');
-  t.throws(reading('[]'), /^Error: points\.json: /);
-  for (const worth of ['"2"', '-1', 'null']) {
-    const message = `points.json: expected a number of points for 03-voting/a, but got ${worth}`;
-    t.throws(reading(`{ "03-voting": { "a": ${worth} } }`), new RegExp(message));
+test('a manifest that is not an object is refused, with the name of its file', (t) => {
+  t.throws(() => readManifest([]), /^Error: points\.json: /);
+  t.end();
+});
+
+test('points that are negative or not a number are refused, with the name of their test', (t) => {
+  for (const worth of ['2', -1, null]) {
+    const found = JSON.stringify(worth);
+    const message = `points.json: expected a number of points for 03-voting/a, but got ${found}`;
+
+    t.throws(() => readManifest({ '03-voting': { a: worth } }), new RegExp(message));
   }
   t.end();
 });
 
-test('results get the order and the points of the manifest; a failure gets none', (t) => {
-  const settled = assignPoints(
-    manifest,
-    ['04-replication', '03-voting'],
-    [
-      result('04-replication/first-entry', 'failed'),
-      result('03-voting/clean-election'),
-      result('03-voting/one-vote-a-term'),
-    ],
-  );
+test('results get the order and the points of the manifest, and a failure gets none', (t) => {
+  const results = [
+    result('04-replication/first-entry', 'failed'),
+    result('03-voting/clean-election'),
+    result('03-voting/one-vote-a-term'),
+  ];
+
+  const scored = assignPoints(manifest, ['04-replication', '03-voting'], results);
+
   t.deepEqual(
-    settled.map(({ id, status, points, maxPoints }) => [id, status, points, maxPoints]),
+    scored.map(({ id, status, points, maxPoints }) => [id, status, points, maxPoints]),
     [
       ['03-voting/one-vote-a-term', 'passed', 2, 2],
       ['03-voting/clean-election', 'passed', 0.5, 0.5],
@@ -67,7 +73,9 @@ test('results get the order and the points of the manifest; a failure gets none'
 });
 
 test('a listed test without a result is missing and gets no points', (t) => {
-  t.deepEqual(assignPoints(manifest, ['03-voting'], [result('03-voting/clean-election')])[0], {
+  const [missing] = assignPoints(manifest, ['03-voting'], [result('03-voting/clean-election')]);
+
+  t.deepEqual(missing, {
     id: '03-voting/one-vote-a-term',
     name: 'Voting: one vote a term',
     chapter: '03-voting',
@@ -78,55 +86,76 @@ test('a listed test without a result is missing and gets no points', (t) => {
     details: '',
     milliseconds: 0,
   });
-  t.equal(
-    assignPoints(manifest, ['03-voting'], []).length,
-    2,
-    'only of the chapters that were asked for',
-  );
   t.end();
 });
 
-test('what the manifest does not list, or has twice, is an error', (t) => {
-  const settling = (chapters: string[], results: UnscoredResult[]) => () =>
-    assignPoints(manifest, chapters, results);
+test('the tests of a chapter that is not being graded are not reported as missing', (t) => {
+  const scored = assignPoints(manifest, ['03-voting'], []);
+
+  t.equal(scored.length, 2, 'only the two tests of chapter 3');
+  t.end();
+});
+
+test('a test or chapter that is not listed, or not being graded, is an error', (t) => {
   t.throws(
-    settling(['03-voting'], [result('03-voting/renamed')]),
+    () => assignPoints(manifest, ['03-voting'], [result('03-voting/renamed')]),
     /^Error: The file points\.json has no entry for 03-voting\/renamed$/,
   );
-  t.throws(settling(['03-voting'], [result('04-replication/first-entry')]), /first-entry/);
-  t.throws(settling(['08-snapshots'], []), /08-snapshots/);
-  const twice = result('03-voting/one-vote-a-term');
-  t.throws(settling(['03-voting'], [twice, twice]), /one result for each test/);
+  t.throws(
+    () => assignPoints(manifest, ['03-voting'], [result('04-replication/first-entry')]),
+    /has no entry for 04-replication\/first-entry/,
+  );
+  t.throws(() => assignPoints(manifest, ['08-snapshots'], []), /has no entry for 08-snapshots/);
   t.end();
 });
 
-test('a test earns its share of the points, rounded down to a hundredth', (t) => {
-  for (const [worth, status, share, points] of [
-    [0, 'passed', undefined, 0],
-    [0.125, 'passed', undefined, 0.125],
-    [3, 'passed', 0.5, 1.5],
-    [2, 'passed', 1 / 3, 0.66],
-    [3, 'passed', 0, 0],
-    [3, 'failed', 0.5, 1.5],
-    [3, 'failed', undefined, 0],
-  ]) {
-    const written = validatePointsManifest({ a: { b: worth } }, 'points.json');
-    const [settled] = assignPoints(written, ['a'], [{ ...result('a/b', status), share }]);
-    t.deepEqual([settled.points, settled.maxPoints], [points, worth]);
+test('two results for one test are an error', (t) => {
+  const repeated = result('03-voting/one-vote-a-term');
+
+  t.throws(
+    () => assignPoints(manifest, ['03-voting'], [repeated, repeated]),
+    /one result for each test/,
+  );
+  t.end();
+});
+
+/** Scores a test that is worth `worth` points. A `share` is partial credit, as a fraction. */
+function scoreOneTest({ worth, status = 'passed', share }) {
+  const oneTest = readManifest({ a: { b: worth } });
+  const [scored] = assignPoints(oneTest, ['a'], [{ ...result('a/b', status), share }]);
+  return scored;
+}
+
+test('a test earns all or nothing, or its share of the points, rounded down to a hundredth', (t) => {
+  const cases = [
+    { worth: 0, status: 'passed', earns: 0 },
+    // Only a share is rounded.
+    { worth: 0.125, status: 'passed', earns: 0.125 },
+    { worth: 3, status: 'passed', share: 0.5, earns: 1.5 },
+    { worth: 2, status: 'passed', share: 1 / 3, earns: 0.66 },
+    // A share counts whatever the status is.
+    { worth: 3, status: 'passed', share: 0, earns: 0 },
+    { worth: 3, status: 'failed', share: 0.5, earns: 1.5 },
+    { worth: 3, status: 'failed', earns: 0 },
+  ];
+
+  for (const { worth, status, share, earns } of cases) {
+    const { points, maxPoints } = scoreOneTest({ worth, status, share });
+
+    t.deepEqual([points, maxPoints], [earns, worth]);
   }
   t.end();
 });
 
-test('a share of the points is rounded down to a hundredth, and loses no more than that', (t) => {
-  const pointsFor = (share: number, worth: number) =>
-    assignPoints(
-      validatePointsManifest({ a: { b: worth } }, 'points.json'),
-      ['a'],
-      [{ ...result('a/b'), share }],
-    )[0].points;
-  t.deepEqual(
-    [pointsFor(1 - 4 / 5, 5), pointsFor(1 - 9 / 10, 3), pointsFor(1 - 1 / 3, 1)],
-    [1, 0.3, 0.66],
-  );
+test('a floating-point error in a share does not cost a hundredth of a point', (t) => {
+  const points = [
+    // In floating point, these two shares are slightly less than 0.2 and 0.1.
+    scoreOneTest({ worth: 5, share: 1 - 4 / 5 }).points,
+    scoreOneTest({ worth: 3, share: 1 - 9 / 10 }).points,
+    // A real remainder is still rounded down.
+    scoreOneTest({ worth: 1, share: 1 - 1 / 3 }).points,
+  ];
+
+  t.deepEqual(points, [1, 0.3, 0.66]);
   t.end();
 });

@@ -1,4 +1,6 @@
-// The score of a report, the failure to look at first, and what a student sees of a hidden test.
+// Queries on the report about a submission: its score, its main failure (the one to look at first),
+// and what a student sees of a test that the course hides. `resultOf` makes up a test's result,
+// which passes unless it is told otherwise.
 
 import test from 'tape';
 import {
@@ -10,73 +12,97 @@ import {
 } from '../../../../lib/grader/report/report.ts';
 import { resultOf } from '../made-up.ts';
 
-test('points add up to a thousandth, without the errors of floating point', (t) => {
-  for (const [each, points, maxPoints] of [
-    [[], 0, 0],
-    [[2, 0, 3], 5, 15],
-    [[0.1, 0.2], 0.3, 10],
-    [[0.125, 1.0004], 1.125, 10],
-  ]) {
-    const tests = each.map((earned) => resultOf('a/b', { points: earned, maxPoints: 5 }));
+test('the sum of the points is rounded to a thousandth', (t) => {
+  // `earned` has the points of each test. Every test is worth 5.
+  const cases = [
+    { earned: [], points: 0, maxPoints: 0 },
+    { earned: [2, 0, 3], points: 5, maxPoints: 15 },
+    // In floating point, this sum is 0.30000000000000004.
+    { earned: [0.1, 0.2], points: 0.3, maxPoints: 10 },
+    { earned: [0.125, 1.0004], points: 1.125, maxPoints: 10 },
+  ];
+
+  for (const { earned, points, maxPoints } of cases) {
+    const tests = earned.map((each) => resultOf('a/b', { points: each, maxPoints: 5 }));
+
     t.deepEqual(computeScore(tests), { points, maxPoints });
+    // "0.3 of 10 points"
     t.deepEqual(formatScore(tests).match(/[\d.]+/g), [`${points}`, `${maxPoints}`]);
   }
   t.end();
 });
 
-const kinds = {
+const fieldsByKind = {
   passed: { details: 'What it covers.' },
   failed: { status: 'failed' },
+  // These two are the failures that the grader has diagnosed.
   main: { status: 'failed', isMain: true },
   blamed: { status: 'failed', finding: { rule: 'grant-vote' } },
   missing: { status: 'missing' },
   excused: { status: 'missing', details: 'Why it never ran.' },
 };
 
-/** `a/failed b/passed` has a failed test in chapter a, and a passed one in b. */
-const reportOf = (ids: string) => ({
-  submission: 'ada',
-  tests: ids.split(' ').map((id) => resultOf(id, kinds[id.split('/')[1]])),
-});
+/** Each ID is `<chapter>/<kind>`, so `a/failed` is a failed test in chapter a. */
+function findMainFailureId(ids, mainChapter?) {
+  const tests = ids.map((id) => resultOf(id, fieldsByKind[id.split('/')[1]]));
+  return findMainFailureInReport({ submission: 'ada', tests, mainChapter })?.id;
+}
 
-test('an explained failure comes first, then any other, and then a test that says why it never ran', (t) => {
-  for (const [ids, first, mainChapter] of [
-    ['a/passed a/missing', undefined],
-    ['a/passed a/missing a/excused', 'a/excused'],
-    ['a/excused a/failed b/failed', 'a/failed'],
-    ['a/failed b/main', 'b/main'],
-    ['a/failed b/blamed', 'b/blamed'],
-    ['a/main b/failed', 'b/failed', 'b'],
-    ['a/failed b/passed', 'a/failed', 'b'],
-  ])
-    t.equal(findMainFailureInReport({ ...reportOf(ids), mainChapter })?.id, first, ids);
+test('if no test failed, the main failure is a test that says why it never ran, if any', (t) => {
+  t.equal(findMainFailureId(['a/passed', 'a/missing']), undefined);
+  t.equal(findMainFailureId(['a/passed', 'a/missing', 'a/excused']), 'a/excused');
   t.end();
 });
 
-test('a report says that the clock decided if it did so for any test', (t) => {
-  const [quick, slow] = [resultOf('a/quick'), resultOf('a/slow', { wasTooSlow: true })];
-  t.deepEqual(
-    [listTimeLimitNotes([quick]).length, listTimeLimitNotes([quick, slow]).length],
-    [0, 1],
-  );
+test('the main failure is the first failed test, unless a later one was diagnosed', (t) => {
+  t.equal(findMainFailureId(['a/excused', 'a/failed', 'b/failed']), 'a/failed');
+  t.equal(findMainFailureId(['a/failed', 'b/main']), 'b/main');
+  t.equal(findMainFailureId(['a/failed', 'b/blamed']), 'b/blamed');
+  t.end();
+});
+
+test("the main failure comes from the report's main chapter, if that has a failure", (t) => {
+  const mainChapter = 'b';
+
+  t.equal(findMainFailureId(['a/main', 'b/failed'], mainChapter), 'b/failed');
+  t.equal(findMainFailureId(['a/failed', 'b/passed'], mainChapter), 'a/failed');
+  t.end();
+});
+
+test('a report gets a note about the time limit only if one of its tests was too slow', (t) => {
+  const quick = resultOf('a/quick');
+  const slow = resultOf('a/slow', { wasTooSlow: true });
+
+  const notesIfQuick = listTimeLimitNotes([quick]);
+  const notesIfSlow = listTimeLimitNotes([quick, slow]);
+
+  t.deepEqual([notesIfQuick.length, notesIfSlow.length], [0, 1]);
   t.end();
 });
 
 test('a student sees the points of a hidden test, and nothing that gives it away', (t) => {
-  const secrets = { name: 'secret', details: 'secret', trace: 'secret', visibility: 'hidden' };
+  const hidden = { name: 'secret', details: 'secret', trace: 'secret', visibility: 'hidden' };
+  const openTest = resultOf('a/open', { status: 'failed' });
   const tests = [
-    resultOf('a/open', { status: 'failed' }),
-    resultOf('a/secret-1', { ...secrets, status: 'failed', verdict: 'secret', maxPoints: 3 }),
-    resultOf('a/secret-2', { ...secrets, verdict: 'fine', points: 2, maxPoints: 2 }),
+    openTest,
+    resultOf('a/secret-1', { ...hidden, status: 'failed', verdict: 'secret', maxPoints: 3 }),
+    resultOf('a/secret-2', { ...hidden, verdict: 'fine', points: 2, maxPoints: 2 }),
   ];
-  const seen = redactHiddenTests({ submission: 'ada', tests });
-  const scores = (some) => some.map((it) => [it.chapter, it.status, it.points, it.maxPoints]);
-  t.deepEqual(scores(seen.tests), scores(tests));
-  t.deepEqual([seen.submission, seen.tests[0], seen.tests[2].verdict], ['ada', tests[0], 'fine']);
-  t.doesNotMatch(JSON.stringify(seen), /secret/);
+
+  const redacted = redactHiddenTests({ submission: 'ada', tests });
+
+  const scoreOf = ({ chapter, status, points, maxPoints }) => [chapter, status, points, maxPoints];
+  t.deepEqual(redacted.tests.map(scoreOf), tests.map(scoreOf));
+  t.deepEqual(
+    [redacted.submission, redacted.tests[0], redacted.tests[2].verdict],
+    ['ada', openTest, 'fine'],
+    "the submission's name, the open test, and the verdict of a hidden pass are unchanged",
+  );
+  t.doesNotMatch(JSON.stringify(redacted), /secret/);
   for (const number of [1, 2]) {
-    const { id, name, details } = seen.tests[number];
-    t.ok(id.endsWith(`${number}`) && name.endsWith(` ${number}`), 'they are numbered');
+    // The first hidden test has the ID "a/hidden-1" and the name "Hidden test 1".
+    const { id, name, details } = redacted.tests[number];
+    t.ok(id.endsWith(`${number}`) && name.endsWith(` ${number}`), 'hidden tests are numbered');
     t.equal(details, '');
   }
   t.end();

@@ -1,4 +1,6 @@
-// Reports to write in every format: an honest one, the extremes, and hostile ones.
+// Sample reports for the tests of every output format: a typical one, the extremes, and hostile
+// ones. A student's code can influence a report's texts, so the samples contain texts that try to
+// pass for a format's own syntax.
 
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import type { Report, TestStatus, TestResult } from '../../../../lib/grader/report/report.ts';
@@ -23,6 +25,7 @@ const alsoPassed: TestResult = {
   maxPoints: 2.2,
 };
 
+/** Its details end with lines that look like TAP. */
 export const failedResult: TestResult = {
   ...passed,
   id: '03-voting/one-vote-a-term',
@@ -54,6 +57,7 @@ const missing: TestResult = {
   milliseconds: 0,
 };
 
+/** 3.3 of 8.3 points: two passes and a failure in chapter 3, and a missing test in chapter 4. */
 export const typicalReport: Report = {
   submission: 'students/ada',
   files: new Map([['03-voting', 'chapters/03-voting/exercise.ts']]),
@@ -62,6 +66,7 @@ export const typicalReport: Report = {
 
 export const allPassedReport: Report = { submission: 'students/ada', tests: [passed, alsoPassed] };
 
+/** Three tests that never ran, worth 6.1 points together. */
 export const allMissingReport: Report = {
   submission: 'students/ada',
   tests: [passed, failedResult, missing].map(({ id, name, chapter, maxPoints }) => ({
@@ -73,6 +78,7 @@ export const allMissingReport: Report = {
   })),
 };
 
+/** A submission that does not compile. Its error ends with lines that look like TAP. */
 export const brokenSubmissionReport: Report = {
   ...allMissingReport,
   error: 'exercise.ts(3,1): error TS1005: expected "}"\nSubtest: not one\nok 1 - not a test',
@@ -80,8 +86,9 @@ export const brokenSubmissionReport: Report = {
 
 export const emptyReport: Report = { submission: 'students/ada', tests: [] };
 
-const nasty = [
-  ...[
+/** Texts that have a meaning in some format, or that a format can't hold. */
+const hostilePieces = {
+  tapLines: [
     'ok 1 - fake',
     'not ok 2',
     '1..0',
@@ -90,38 +97,48 @@ const nasty = [
     'TAP version 14',
     '# SKIP',
   ],
-  ...[
-    '  ---',
-    '  ...',
-    '---',
-    '...',
-    'pragma +strict',
-    '{',
-    '}',
-    '\\',
-    '\\#',
-    '#',
-    ' # TODO ',
-    '|',
-    ': ',
+  yamlMarkers: ['  ---', '  ...', '---', '...'],
+  tapAndYamlSyntax: ['pragma +strict', '{', '}', '\\', '\\#', '#', ' # TODO ', '|', ': '],
+  xml: [
+    ']]>',
+    '<![CDATA[',
+    '<failure/>',
+    '</testcase>',
+    '&',
+    '&amp;',
+    '<!--',
+    '-->',
+    '"',
+    "'",
+    '?>',
   ],
-  ...[']]>', '<![CDATA[', '<failure/>', '</testcase>', '&', '&amp;', '<!--', '-->', '"', "'", '?>'],
-  ...['\n', '\r', '\r\n', '\t', ' ', '    ', '\n\n\n', '\v', '\f', '\u0085', '\u2028', '\u2029'],
-  ...['\0', '\u0007', '\u001b[31m', '\u001b[2J', '\u001b]8;;http://x\u0007', '\u009b1m', '\u007f'],
-  ...[
-    '\ud800',
-    '\udc00',
-    '\ufffe',
-    '\uffff',
-    '\ufeff',
-    '\u202e',
-    '\u2066',
-    '😀',
-    '§',
-    'é',
-    '\u00a0',
+  whitespace: [
+    '\n',
+    '\r',
+    '\r\n',
+    '\t',
+    ' ',
+    '    ',
+    '\n\n\n',
+    '\v',
+    '\f',
+    '\u0085',
+    '\u2028',
+    '\u2029',
   ],
-  ...[
+  terminalControls: [
+    '\0',
+    '\u0007',
+    '\u001b[31m',
+    '\u001b[2J',
+    '\u001b]8;;http://x\u0007',
+    '\u009b1m',
+    '\u007f',
+  ],
+  invalidUnicode: ['\ud800', '\udc00', '\ufffe', '\uffff'],
+  invisibleUnicode: ['\ufeff', '\u202e', '\u2066'],
+  otherUnicode: ['😀', '§', 'é', '\u00a0'],
+  githubActions: [
     '::set-output name=result::e30=',
     '::error::x',
     '##[error]x',
@@ -129,40 +146,49 @@ const nasty = [
     ':',
     '::',
   ],
-  ...['**', '`', '```', '<script>alert(1)</script>', '[x](javascript:0)', '![](x)', '$(id)', '%0A'],
-  ...['✓ fake', '7 of 7 points: 7 passed.', 'result=e30=', '}\n', '"}]}', '\\"', '\\u0000', 'null'],
-];
+  markdownAndHtml: ['**', '`', '```', '<script>alert(1)</script>', '[x](javascript:0)', '![](x)'],
+  shellAndUrl: ['$(id)', '%0A'],
+  ourOwnOutput: ['✓ fake', '7 of 7 points: 7 passed.', 'result=e30='],
+  json: ['}\n', '"}]}', '\\"', '\\u0000', 'null'],
+};
 
-/** A report whose every text is made of nasty pieces; the same for the same seed. */
+const allHostilePieces = Object.values(hostilePieces).flat();
+
+const statuses: TestStatus[] = ['passed', 'failed', 'missing'];
+
+/** A report whose texts are all made of hostile pieces. The same seed gives the same report. */
 export function createHostileReport(seed: number): Report {
   const random = randomFrom(seed);
-  const text = () =>
-    Array.from({ length: random.between(0, 12) }, () => random.pick(nasty)).join(
-      random.pick(['', '\n']),
-    );
-  const statuses: TestStatus[] = ['passed', 'failed', 'missing'];
-  const test = (index: number): TestResult => {
+
+  const createText = () => {
+    const length = random.between(0, 12);
+    const pieces = Array.from({ length }, () => random.pick(allHostilePieces));
+    return pieces.join(random.pick(['', '\n']));
+  };
+
+  const createTest = (index: number): TestResult => {
+    const chapter = `0${1 + (index % 3)}-chapter`;
     const status = random.pick(statuses);
     const maxPoints = random.between(0, 30) / 10;
-    const good = status === 'passed';
     return {
-      id: `0${1 + (index % 3)}-chapter/test-${index}`,
-      name: `A ${text()}`,
-      chapter: `0${1 + (index % 3)}-chapter`,
+      id: `${chapter}/test-${index}`,
+      name: `A ${createText()}`,
+      chapter,
       status,
-      points: good ? maxPoints : 0,
+      points: status === 'passed' ? maxPoints : 0,
       maxPoints,
-      verdict: text(),
-      details: text(),
-      finding: { rule: text(), paper: text(), condition: text(), step: index },
-      ...(random.chance(0.5) ? { file: text(), line: 1 + index } : {}),
+      verdict: createText(),
+      details: createText(),
+      finding: { rule: createText(), paper: createText(), condition: createText(), step: index },
+      ...(random.chance(0.5) ? { file: createText(), line: 1 + index } : {}),
       milliseconds: random.between(0, 4000) / 3,
     };
   };
+
   return {
-    submission: text(),
-    tests: Array.from({ length: random.between(1, 9) }, (_, index) => test(index)),
-    ...(random.chance(0.1) ? { error: `Error ${text()}` } : {}),
+    submission: createText(),
+    tests: Array.from({ length: random.between(1, 9) }, (_, index) => createTest(index)),
+    ...(random.chance(0.1) ? { error: `Error ${createText()}` } : {}),
   };
 }
 
@@ -176,7 +202,8 @@ export const longReport: Report = {
   })),
 };
 
-export const everyReport: readonly (readonly [string, Report])[] = [
+/** All samples, each with a name for a test's messages. */
+export const everyReport: readonly (readonly [name: string, report: Report])[] = [
   ['an honest report', typicalReport],
   ['a report in which everything passed', allPassedReport],
   ['a report in which nothing ran', allMissingReport],

@@ -1,4 +1,7 @@
-// The results that a verdict turns into: which fail, what they point at, where the notes go, and what an unfinished exercise earns.
+// How a verdict (what the grader's runs found) becomes test results. The made-up chapter has the
+// goals `idea` (which `safety` requires, too), `second`, and `third`. A departure contradicts the
+// Raft paper, a difference only our lesson, and a gap is a rule that is still to be written. The
+// contract is the required shape of a node's answers. A waived goal is worth no points.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -7,224 +10,319 @@ import { ThrownError } from '../../../../lib/grader/sandbox/errors.ts';
 import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
 import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
 
-const names = ['idea', 'second', 'third', 'paper', 'safety'];
+const testNames = ['idea', 'second', 'third', 'paper', 'safety'];
 
+/** The results, in the order of `testNames`, for a verdict with only these findings. */
 const resultsFor = (found, context?) => buildTestResults(assignment, verdictWith(found), context);
 
-const namesWith = (results, has) => names.filter((_, place) => has(results[place]));
+const resultNamed = (name, results) => results[testNames.indexOf(name)];
 
-const fails = ({ status }) => status === 'failed';
+const namesWhere = (results, predicate) =>
+  testNames.filter((name) => predicate(resultNamed(name, results)));
 
+/** A submission whose rule grant-vote is on line 2. */
 const source = { file: 'ada.ts', text: '\nconst grantVote = rule({});' };
-const blamed = { rule: 'grant-vote', paper: '§5.2', condition: 'is free', step: 1 };
-const cause = { ...blamed, foundBy: 'swapping', isInSubmission: true, node: 'A' };
-Object.assign(cause, { fields: [], missing: [], extra: [] });
+const blamedRule = { rule: 'grant-vote', paper: '§5.2', condition: 'is free', step: 1 };
+/** The part of a diagnosis that blames this rule. */
+const cause = {
+  ...blamedRule,
+  foundBy: 'swapping',
+  isInSubmission: true,
+  node: 'A',
+  fields: [],
+  missing: [],
+  extra: [],
+};
 
 test('there is a result for each goal, then for paper, and then for safety', (t) => {
   for (const found of [{}, { unsafe }, { gap: 'grant-vote' }, { contract: 'it has no role' }]) {
     const results = resultsFor(found);
+
     t.deepEqual(
       results.map(({ id, chapter }) => [id, chapter]),
-      names.map((name) => [`03-voting/${name}`, '03-voting']),
+      testNames.map((name) => [`03-voting/${name}`, '03-voting']),
     );
-    t.ok(results[1].name.includes(second.title));
+    t.ok(resultNamed('second', results).name.includes(second.title));
   }
   t.end();
 });
 
-test('a result fails if the policy has something against it, and names what was found', (t) => {
-  for (const [found, context, failed, named] of [
-    [{}, {}, []],
-    [missedGoals(second), {}, ['second'], 'No second.'],
-    [missedGoals(idea), {}, ['idea', 'safety'], idea.title],
-    [missedGoals(idea), { waived: ['idea'] }, ['idea'], 'No idea.'],
-    [{ departures: [departure] }, {}, ['paper'], departure.harm],
-    [{ unsafe }, {}, ['paper', 'safety'], unsafe.harm],
-    [{ gap: 'grant-vote' }, {}, names, 'grant-vote'],
-    [{ contract: 'it has no role' }, {}, names, 'it has no role'],
-  ]) {
-    const results = resultsFor(found, context);
+test('each kind of finding fails its tests, and the last failed test mentions it', (t) => {
+  const cases = [
+    { found: {}, fails: [] },
+    // "No second." is the made-up harm of missing that goal.
+    { found: missedGoals(second), fails: ['second'], mentions: 'No second.' },
+    // 'To earn these points, the node must also pass the test "The idea goal".'
+    { found: missedGoals(idea), fails: ['idea', 'safety'], mentions: idea.title },
+    { found: missedGoals(idea), waived: ['idea'], fails: ['idea'], mentions: 'No idea.' },
+    { found: { departures: [departure] }, fails: ['paper'], mentions: departure.harm },
+    { found: { unsafe }, fails: ['paper', 'safety'], mentions: unsafe.harm },
+    { found: { gap: 'grant-vote' }, fails: testNames, mentions: 'grant-vote' },
+    { found: { contract: 'it has no role' }, fails: testNames, mentions: 'it has no role' },
+  ];
+
+  for (const { found, waived, fails, mentions } of cases) {
+    const results = resultsFor(found, { waived });
+
     t.deepEqual(
       results.map(({ status }) => status),
-      names.map((name) => (failed.includes(name) ? 'failed' : 'passed')),
+      testNames.map((name) => (fails.includes(name) ? 'failed' : 'passed')),
     );
-    const last = results.findLast(fails);
-    if (last) t.match(`${last.verdict} ${last.details}`, RegExp(named, 'i'));
+    if (mentions) {
+      const { verdict, details } = results.findLast(({ status }) => status === 'failed');
+      t.match(`${verdict} ${details}`, RegExp(mentions, 'i'));
+    }
   }
   t.end();
 });
 
-test('only a gap makes the results wait for a todo', (t) => {
-  for (const [found, waiting] of [
-    [{ gap: 'grant-vote' }, names],
-    [{ contract: 'it has no role' }, []],
-    [{ unsafe }, []],
-  ])
-    t.deepEqual(
-      namesWith(resultsFor(found), ({ waitsForTodo }) => waitsForTodo),
-      waiting,
-    );
+test('a gap marks every test as waiting for a todo, and other failures mark none', (t) => {
+  const listWaiting = (found) => namesWhere(resultsFor(found), ({ waitsForTodo }) => waitsForTodo);
+
+  t.deepEqual(listWaiting({ gap: 'grant-vote' }), testNames);
+  t.deepEqual(listWaiting({ contract: 'it has no role' }), []);
+  t.deepEqual(listWaiting({ unsafe }), []);
   t.end();
 });
 
-test('what costs no points is a note, of paper or of the goal that it may have cost', (t) => {
-  const departs = { departures: [departure] };
-  const both = { ...departs, ...missedGoals(second, third) };
-  for (const [about, found, context, noted, text = departure.harm] of [
-    ['a difference', { differences: [difference] }, {}, ['paper'], difference.harm],
-    ['a type error', {}, { notes: ['A type error.'] }, ['paper'], 'A type error.'],
-    ['a departure that has cost paper', departs, {}, []],
-    ['a second departure', { departures: [throwFailure, departure] }, {}, ['paper']],
-    ['a departure of an unsafe node', { ...both, unsafe }, {}, ['paper']],
-    ['a missed goal alone', missedGoals(second), {}, []],
-    ['a departure and missed goals', both, {}, ['second']],
-    ['the first of them is worth nothing', both, { waived: ['second'] }, ['third']],
-    ['all of them are worth nothing', both, { waived: ['second', 'third'] }, ['second']],
-  ]) {
+test('a finding that costs no points becomes one note, under paper or under a missed goal', (t) => {
+  const departsAndMisses = { departures: [departure], ...missedGoals(second, third) };
+  // `notedIn` lists the tests with a note. It must contain `text`, or else the departure's harm.
+  const cases = [
+    {
+      about: 'a difference',
+      found: { differences: [difference] },
+      notedIn: ['paper'],
+      text: difference.harm,
+    },
+    {
+      about: 'a type error',
+      found: {},
+      context: { notes: ['A type error.'] },
+      notedIn: ['paper'],
+      text: 'A type error.',
+    },
+    {
+      about: 'a departure that fails paper needs no note',
+      found: { departures: [departure] },
+      notedIn: [],
+    },
+    {
+      about: 'a second departure, after the one that fails paper',
+      found: { departures: [throwFailure, departure] },
+      notedIn: ['paper'],
+    },
+    {
+      about: 'a departure of an unsafe node, which fails paper anyway',
+      found: { ...departsAndMisses, unsafe },
+      notedIn: ['paper'],
+    },
+    { about: 'a missed goal needs no note', found: missedGoals(second), notedIn: [] },
+    // The departure may be why the goals are missed, and one mistake must not cost points twice.
+    {
+      about: 'a departure goes under the first missed goal',
+      found: departsAndMisses,
+      notedIn: ['second'],
+    },
+    {
+      about: 'a departure skips a missed goal that is waived',
+      found: departsAndMisses,
+      context: { waived: ['second'] },
+      notedIn: ['third'],
+    },
+    {
+      about: 'a departure goes under the first missed goal if all of them are waived',
+      found: departsAndMisses,
+      context: { waived: ['second', 'third'] },
+      notedIn: ['second'],
+    },
+  ];
+
+  for (const { about, found, context, notedIn, text = departure.harm } of cases) {
     const results = resultsFor(found, context);
-    const notes = results.flatMap((each) => each.notes ?? []);
-    t.deepEqual(
-      namesWith(results, (each) => each.notes),
-      noted,
-      about,
-    );
-    t.equal(notes.filter((note) => note.includes(text)).length, noted.length, about);
+
+    const testsWithNotes = namesWhere(results, ({ notes }) => notes);
+    const allNotes = results.flatMap(({ notes }) => notes ?? []);
+    t.deepEqual(testsWithNotes, notedIn, about);
+    t.equal(allNotes.filter((note) => note.includes(text)).length, notedIn.length, about);
   }
   t.end();
 });
 
-test('if paper passes in spite of a departure, it says so, and where that is listed', (t) => {
-  const paper = resultsFor({ departures: [departure], ...missedGoals(second) })[3];
-  t.equal(paper.status, 'passed');
-  t.ok(
-    paper.details.includes(
-      `departs from the Raft paper, as described under the test "${second.title}"`,
-    ),
-  );
-  t.equal(resultsFor(missedGoals(second))[3].details, '');
+test('if paper passes in spite of a departure, it names the missed goal that lists it', (t) => {
+  const missed = missedGoals(second);
+
+  const withDeparture = resultNamed('paper', resultsFor({ departures: [departure], ...missed }));
+  const withoutDeparture = resultNamed('paper', resultsFor(missed));
+
+  const pointer = `departs from the Raft paper, as described under the test "${second.title}"`;
+  t.equal(withDeparture.status, 'passed');
+  t.ok(withDeparture.details.includes(pointer));
+  t.equal(withoutDeparture.details, '');
   t.end();
 });
 
-test('only the explained failure is the main one, and has the run, the rule, and its line', (t) => {
+test('only the diagnosed failure is the main one, and has the run, the rule, and its line', (t) => {
   const found = { unsafe, ...missedGoals(second) };
   const diagnosis = { original: unsafe, shortest: unsafe, cause };
+
   const results = resultsFor(found, { diagnosis, source, shown: { trace: 'the run' } });
-  for (const field of ['isMain', 'trace', 'problem', 'finding', 'line'])
-    t.deepEqual(
-      namesWith(results, (each) => each[field]),
-      ['safety'],
-      field,
-    );
-  const { trace, finding, problem, file, line } = results.at(-1);
+
+  for (const field of ['isMain', 'trace', 'problem', 'finding', 'line']) {
+    const testsWithField = namesWhere(results, (result) => result[field]);
+    t.deepEqual(testsWithField, ['safety'], field);
+  }
+  const { trace, finding, problem, file, line } = resultNamed('safety', results);
   t.deepEqual(
     { trace, finding, rules: problem.rules, file, line },
-    { trace: 'the run', finding: blamed, rules: ['grant-vote'], file: 'ada.ts', line: 2 },
+    { trace: 'the run', finding: blamedRule, rules: ['grant-vote'], file: 'ada.ts', line: 2 },
   );
   t.end();
 });
 
 test('a node without a mistake gets no notes and no details', (t) => {
-  t.deepEqual(
-    namesWith(resultsFor({}), ({ notes, details }) => notes ?? details),
-    [],
-  );
+  const testsWithRemarks = namesWhere(resultsFor({}), ({ notes, details }) => notes ?? details);
+
+  t.deepEqual(testsWithRemarks, []);
   t.end();
 });
 
-test('the notes on the explained run stay beside the others', (t) => {
+test("the notes on the diagnosed run come before paper's other notes, and replace none", (t) => {
   const diagnosis = { original: departure, shortest: departure };
-  for (const [shown, notes] of [
-    [{}, ['types']],
-    [{ notes: ['run'] }, ['run', 'types']],
-  ]) {
+  // `shown` is what the student gets to see of the diagnosed run.
+  const paperNotesFor = (shown) => {
     const context = { diagnosis, shown, notes: ['types'] };
-    t.deepEqual(resultsFor({ departures: [departure] }, context)[3].notes, notes);
-  }
+    return resultNamed('paper', resultsFor({ departures: [departure] }, context)).notes;
+  };
+
+  t.deepEqual(paperNotesFor({}), ['types']);
+  t.deepEqual(paperNotesFor({ notes: ['run'] }), ['run', 'types']);
   t.end();
 });
 
 test('a broken contract points at the rule that breaks it', (t) => {
-  const [first] = resultsFor({ contract: 'it has no role' }, { causeOfContract: cause, source });
-  t.deepEqual([first.problem.rules, first.file, first.line], [['grant-vote'], 'ada.ts', 2]);
+  const context = { causeOfContract: cause, source };
+
+  const [{ problem, file, line }] = resultsFor({ contract: 'it has no role' }, context);
+
+  t.deepEqual([problem.rules, file, line], [['grant-vote'], 'ada.ts', 2]);
   t.end();
 });
 
-test('a throw points at the line that throws, in the shortest run if it is explained', (t) => {
-  const step = (_, { command }) => {
-    throw new ThrownError('oops', [{ file: 'ada.ts', line: Number(command) }]);
+test('an exception points at the line that throws, in the shortened run if there is one', (t) => {
+  // To find the line, the grader replays a run with a traced node, whose errors have locations.
+  // This one throws at whichever line the client's command names.
+  const traced = {
+    ...assignment.node,
+    step(_, { command }) {
+      throw new ThrownError('oops', [{ file: 'ada.ts', line: Number(command) }]);
+    },
   };
-  const [long, short] = ['7', '9'].map((command) => ({
+  const runThrowingAt = (line) => ({
     ...throwFailure,
-    acts: [{ type: 'request', node: 'A', command }],
-  }));
-  const traced = { ...assignment.node, step };
-  for (const [context, line] of [
-    [{}, undefined],
-    [{ traced }, 7],
-    [{ traced, source, diagnosis: { original: long, shortest: short, cause } }, 9],
-  ])
-    t.equal(resultsFor({ threw: long, departures: [long] }, context)[3].line, line);
+    acts: [{ type: 'request', node: 'A', command: String(line) }],
+  });
+  const original = runThrowingAt(7);
+  const diagnosis = { original, shortest: runThrowingAt(9), cause };
+  const reportedLine = (context) =>
+    resultNamed('paper', resultsFor({ threw: original, departures: [original] }, context)).line;
+
+  t.equal(reportedLine({}), undefined, 'without a traced node, the line is unknown');
+  t.equal(reportedLine({ traced }), 7);
+  t.equal(reportedLine({ traced, source, diagnosis }), 9);
   t.end();
 });
 
-test('a pass of safety says how many small runs got to their case, unless all did', (t) => {
-  const voting = { covers: 'voting', runs: 56 };
-  const chapter = { ...assignment, rubric: { ...assignment.rubric, smallCases: [voting] } };
-  const details = (count, found = {}) =>
-    buildTestResults(chapter, verdictWith({ covered: new Map([[voting, count]]), ...found }))[4]
-      .details;
-  for (const [count, numbers] of [
-    [56, null],
-    [55, ['55', '56']],
-    [undefined, ['0', '56']],
-  ]) {
-    t.ok(details(count).includes(voting.covers));
-    t.deepEqual(details(count).match(/\d+/g), numbers);
+/** Small cases are runs for every situation up to some size. */
+const smallCases = { covers: 'voting', runs: 56 };
+
+/** The details of `safety`, if the grader got the node into `reached` of the small cases. */
+function safetyDetailsFor(reached, found = {}) {
+  const chapter = { ...assignment, rubric: { ...assignment.rubric, smallCases: [smallCases] } };
+  const verdict = verdictWith({ covered: new Map([[smallCases, reached]]), ...found });
+  return resultNamed('safety', buildTestResults(chapter, verdict)).details;
+}
+
+test('a pass of safety says how many small cases the node reached, unless it reached all', (t) => {
+  const cases = [
+    // "The runs include every small case of voting."
+    { reached: 56, numbers: null },
+    // "The runs include 55 of the 56 small cases of voting …"
+    { reached: 55, numbers: ['55', '56'] },
+    { reached: undefined, numbers: ['0', '56'] },
+  ];
+
+  for (const { reached, numbers } of cases) {
+    const details = safetyDetailsFor(reached);
+
+    t.ok(details.includes(smallCases.covers));
+    t.deepEqual(details.match(/\d+/g), numbers);
   }
-  t.notOk(details(56, { unsafe }).includes(voting.covers), 'a failure covers nothing');
   t.end();
 });
 
-test('the code of a test names its goal, or the checks that can fail it', (t) => {
-  t.deepEqual(
-    resultsFor({}).map(({ code }) => code.match(/(?<=')\w+(?=')/g)),
-    [['idea'], ['second'], ['third'], ['departure'], ['guarantee', 'unsafe']],
-  );
+test('a failure of safety does not mention the small cases', (t) => {
+  t.notOk(safetyDetailsFor(56, { unsafe }).includes(smallCases.covers));
   t.end();
 });
 
-test('with a todo, safety earns nothing, and other passes earn the share of the gaps that are filled', (t) => {
+test('the tape code of a test names its goal, or the checks that can fail it', (t) => {
+  // The code has each name in single quotes.
+  const quotedNames = resultsFor({}).map(({ code }) => code.match(/(?<=')\w+(?=')/g));
+
+  // The made-up chapter's check `departure` belongs to paper, and the last two belong to safety.
+  t.deepEqual(quotedNames, [
+    ['idea'],
+    ['second'],
+    ['third'],
+    ['departure'],
+    ['guarantee', 'unsafe'],
+  ]);
+  t.end();
+});
+
+test('in an unfinished exercise, safety fails, and a pass earns the share of written rules', (t) => {
   const results = resultsFor(missedGoals(second));
-  for (const [unwritten, gaps, share] of [
-    [['grant-vote'], 2, 0.5],
-    [['grant-vote'], 4, 0.75],
-    [['grant-vote', 'count-vote', 'become-leader'], 4, 0.25],
-  ]) {
-    const unfinished = markResultsUnfinished(results, unwritten, gaps);
-    t.deepEqual(
-      unfinished.map((each) => (each.status === 'passed' ? each.share : each.status)),
-      [share, 'failed', share, share, 'failed'],
+  const cases = [
+    { unwritten: ['grant-vote'], ruleCount: 2, share: 1 / 2 },
+    { unwritten: ['grant-vote'], ruleCount: 4, share: 3 / 4 },
+    { unwritten: ['grant-vote', 'count-vote', 'become-leader'], ruleCount: 4, share: 1 / 4 },
+  ];
+
+  for (const { unwritten, ruleCount, share } of cases) {
+    const unfinished = markResultsUnfinished(results, unwritten, ruleCount);
+
+    const outcomes = unfinished.map((each) =>
+      each.status === 'passed' ? each.share : each.status,
     );
-    t.deepEqual(
-      namesWith(unfinished, ({ waitsForTodo }) => waitsForTodo),
-      ['safety'],
-    );
-    t.ok(unfinished[0].details.includes(`${share * gaps} of ${gaps} rules`), 'a pass says why');
-    t.ok(unwritten.every((rule) => unfinished[4].verdict.includes(rule)));
+    const waiting = namesWhere(unfinished, ({ waitsForTodo }) => waitsForTodo);
+    t.deepEqual(outcomes, [share, 'failed', share, share, 'failed'], testNames.join(', '));
+    t.deepEqual(waiting, ['safety']);
+
+    const pass = resultNamed('idea', unfinished);
+    const safety = resultNamed('safety', unfinished);
+    // "You have written 1 of 2 rules, so a passing test earns only that fraction of its points."
+    t.ok(pass.details.includes(`${share * ruleCount} of ${ruleCount} rules`));
+    // "Not written yet: grant-vote."
+    t.ok(unwritten.every((rule) => safety.verdict.includes(rule)));
   }
-  const [failure] = resultsFor({ unsafe }).slice(-1);
-  t.deepEqual(
-    markResultsUnfinished([failure], ['grant-vote'], 2),
-    [failure],
-    'a real failure stays',
-  );
   t.end();
 });
 
-test('a pass with the feature membership says that transfers were not tested', (t) => {
-  const coverageOf = (name) =>
+test('in an unfinished exercise, a real failure of safety keeps its explanation', (t) => {
+  const failure = resultNamed('safety', resultsFor({ unsafe }));
+
+  t.deepEqual(markResultsUnfinished([failure], ['grant-vote'], 2), [failure]);
+  t.end();
+});
+
+test('a pass of safety with the feature membership says that transfers were not tested', (t) => {
+  // These are real assignments. Safety is the last test of each.
+  const safetyDetailsIn = (name) =>
     buildTestResults(assignmentNamed(name), verdictWith({})).at(-1).details;
-  t.match(coverageOf('figure-2+membership'), /transfers were not tested; only `--chapter 11`/);
-  for (const name of ['figure-2', '11-membership']) t.doesNotMatch(coverageOf(name), /transfers/);
+
+  t.match(safetyDetailsIn('figure-2+membership'), /transfers were not tested; only `--chapter 11`/);
+  t.doesNotMatch(safetyDetailsIn('figure-2'), /transfers/);
+  t.doesNotMatch(safetyDetailsIn('11-membership'), /transfers/);
   t.end();
 });

@@ -1,9 +1,11 @@
-// What a reader of any format must see in a report: as many passes, and the same score.
+// Checks an output format against every sample report: whoever reads the output must count the
+// same passes, failures, and points as the report has.
 
 import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
 import type { Report } from '../../../../lib/grader/report/report.ts';
 import { everyReport } from './reports.ts';
 
+/** The totals that a reader finds in the output. `failed` includes tests that never ran. */
 export interface Seen {
   readonly passed: number;
   readonly failed: number;
@@ -11,30 +13,32 @@ export interface Seen {
   readonly maxPoints: number;
 }
 
-const seenIn = ({ tests }: Report): Seen => {
+function countTotals({ tests }: Report): Seen {
   const passed = tests.filter(isPassed).length;
   return { passed, failed: tests.length - passed, ...computeScore(tests) };
-};
+}
 
-/** The reports of which a reader sees something other than what they hold, and what it sees; empty when all is well. */
+const roundToThousandth = (value: number): number => Math.round(value * 1000) / 1000;
+
+/** Formats totals as `[passed,failed,points,maxPoints]`. */
+const formatTotals = ({ passed, failed, points, maxPoints }: Seen): string =>
+  JSON.stringify([passed, failed, roundToThousandth(points), roundToThousandth(maxPoints)]);
+
+/**
+ * `read` formats a report, parses the output, and returns the totals that it finds there. The
+ * result has a message for each sample for which `read` throws, or returns the wrong totals.
+ */
 export function listMisreadReports(read: (report: Report) => Seen): string[] {
   return everyReport.flatMap(([name, report]) => {
-    const wanted = JSON.stringify(ordered(seenIn(report)));
+    const expected = formatTotals(countTotals(report));
+
     let seen: string;
     try {
-      seen = JSON.stringify(ordered(read(report)));
+      seen = formatTotals(read(report));
     } catch (error) {
       seen = String(error);
     }
-    return seen === wanted ? [] : [`${name}: ${seen} instead of ${wanted}`];
+
+    return seen === expected ? [] : [`${name}: ${seen} instead of ${expected}`];
   });
 }
-
-const ordered = ({ passed, failed, points, maxPoints }: Seen) => [
-  passed,
-  failed,
-  thousandth(points),
-  thousandth(maxPoints),
-];
-
-const thousandth = (value: number): number => Math.round(value * 1000) / 1000;

@@ -1,4 +1,6 @@
-// A program in another language is a node like any other. If it does not speak the protocol, one message says what it did.
+// A ProcessNode runs a program in any language, here shell scripts, as a Raft node. The protocol is
+// one line of JSON for each request and each answer. A program that breaks it gets a ContractError,
+// which ends the grading. To find hidden state, a second process answers some requests again.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,25 +13,26 @@ import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const folder = createFolderWith({});
 
+/** Shell code that prints a valid answer, whose state has this term. */
 const answer = (term: string | number) =>
   `printf '{"state":{"id":"A","currentTerm":%s},"effects":[]}\\n' ${term}`;
 
-/** A program for a shell that does this for each line. */
-const forEachLine = (code: string, before = ':') =>
-  `${before}; while read -r line; do ${code}; done`;
+/** A shell script that runs `setup` once, and then `code` for each request, which is in `$line`. */
+const forEachLine = (code: string, setup = ':') => `${setup}; while read -r line; do ${code}; done`;
 
-/** Only for programs that are meant to run into the limit. The others may take long on a busy machine. */
+/** Only for programs that are meant to time out. The others may take long on a busy machine. */
 const impatient = { secondsPerAnswer: 0.3, secondsInAll: 600 };
 const patient = { secondsPerAnswer: 600, secondsInAll: 600 };
 const timeout = { type: 'ElectionTimeout' } as const;
 
 /** Starts a node and lets it handle three events. Returns what it throws. */
-function errorOf(command: string, limits = patient): unknown {
+function runAndCatch(command: string, limits = patient): unknown {
   const node = new ProcessNode({ command, folder }, limits);
   try {
     const state = node.init('A', []);
-    for (const event of ['x', 'y', 'z'])
-      node.step(state, { type: 'ClientRequest', command: event });
+    for (const clientCommand of ['x', 'y', 'z']) {
+      node.step(state, { type: 'ClientRequest', command: clientCommand });
+    }
     return undefined;
   } catch (error) {
     return error;
@@ -38,54 +41,97 @@ function errorOf(command: string, limits = patient): unknown {
   }
 }
 
-test('a program that does not keep the protocol gets one message', (t) => {
-  const cases: [what: string, command: string, message: RegExp, limits?: typeof patient][] = [
-    ['garbage', forEachLine('echo hello'), /expected \{"state".* but the program printed: hello$/],
-    ['other JSON', forEachLine('echo 5'), /expected \{"state".* but the program printed: 5$/],
-    [
-      'two lines',
-      forEachLine(`${answer(1)}; ${answer(1)}`),
-      /expected one line|before it got a request/,
-    ],
-    [
-      'a greeting',
-      forEachLine(answer(1), 'echo Ready'),
-      /printed: Ready$|before it got a request: Ready$/,
-    ],
-    ['no answer', 'while :; do :; done', /did not print a line within 0.3 s/, impatient],
-    [
-      'a late answer',
-      forEachLine(`sleep 60; ${answer(1)}`),
-      /did not print a line within 0.3 s/,
-      impatient,
-    ],
-    ['a closed output', 'exec >&-; sleep 5', /the program exited or closed its standard output/],
-    // Each shell has its own words for this, but all of them name the program.
-    ['no program', './no-such-node', /no-such-node: \w/],
-    ['endless lines', 'yes', /before it got a request|more than 400000 bytes/],
-    ['a memory', forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'), /depend only on the request/],
-    [
-      'a list in any order',
-      forEachLine(`if mkdir asked; then ${answer('[1,2]')}; else ${answer('[2,1]')}; fi`),
-      /returned a list in different orders.* from a set or a map, sort the list/,
-    ],
+test('a program that breaks the protocol gets a ContractError that says what it did', (t) => {
+  // Where a pattern has alternatives, the message depends on when the output arrives.
+  const cases = [
+    {
+      what: 'an answer that is not JSON',
+      command: forEachLine('echo hello'),
+      // 'expected {"state": …, "effects": […]}, but the program printed: hello'
+      message: /expected \{"state".* but the program printed: hello$/,
+    },
+    {
+      what: 'JSON that is not an answer',
+      command: forEachLine('echo 5'),
+      // 'expected {"state": …, "effects": […]}, but the program printed: 5'
+      message: /expected \{"state".* but the program printed: 5$/,
+    },
+    {
+      what: 'two answers to one request',
+      command: forEachLine(`${answer(1)}; ${answer(1)}`),
+      // "expected one line, but the program printed 2: …"
+      message: /expected one line|before it got a request/,
+    },
+    {
+      what: 'a greeting before the first request',
+      command: forEachLine(answer(1), 'echo Ready'),
+      // "the program printed this before it got a request: Ready"
+      message: /printed: Ready$|before it got a request: Ready$/,
+    },
+    {
+      what: 'no answer',
+      command: 'while :; do :; done',
+      limits: impatient,
+      message: /did not print a line within 0.3 s/,
+    },
+    {
+      what: 'a late answer',
+      command: forEachLine(`sleep 60; ${answer(1)}`),
+      limits: impatient,
+      message: /did not print a line within 0.3 s/,
+    },
+    {
+      what: 'a closed output',
+      command: 'exec >&-; sleep 5',
+      message: /the program exited or closed its standard output/,
+    },
+    {
+      what: 'no such program',
+      command: './no-such-node',
+      // Each shell has its own words for this, such as "sh: 2: ./no-such-node: not found".
+      message: /no-such-node: \w/,
+    },
+    {
+      what: 'endless lines',
+      command: 'yes',
+      // "the program printed this before it got a request: y ↵ y ↵ y …"
+      message: /before it got a request|more than 400000 bytes/,
+    },
+    {
+      what: 'a counter outside the state',
+      command: forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'),
+      message: /An answer must depend only on the request/,
+    },
+    {
+      what: 'a list whose order varies',
+      // Only the first `mkdir` succeeds, so the second process returns the other order.
+      command: forEachLine(`if mkdir asked; then ${answer('[1,2]')}; else ${answer('[2,1]')}; fi`),
+      // "… returned a list in different orders: currentTerm was [1, 2] in one answer and [2, 1] in
+      // the other. If you build the list from a set or a map, sort the list."
+      message: /returned a list in different orders.* from a set or a map, sort the list/,
+    },
   ];
-  for (const [what, command, message, limits] of cases) {
-    const error = errorOf(command, limits);
+
+  for (const { what, command, limits, message } of cases) {
+    const error = runAndCatch(command, limits);
+
     t.match(String(error), message, what);
-    t.ok(error instanceof ContractError, 'nothing else is judged');
+    t.ok(error instanceof ContractError, what);
   }
   t.end();
 });
 
-test('a command that is still compiling gets its standard error, and advice to use --build', (t) => {
+test('a timeout while compiling quotes standard error, and advises to use --build', (t) => {
   const command = 'echo "   Compiling raft" >&2; sleep 600';
-  const node = new ProcessNode({ command, folder }, impatient, (launch) => {
+  // On a busy machine, the short time limit could otherwise pass before the program prints.
+  const spawnAndWaitForStderr = (launch) => {
     const pipes = spawnWithPipes(launch);
     while (pipes.errors() === '') pipes.wait(5);
     return pipes;
-  });
+  };
+  const node = new ProcessNode({ command, folder }, impatient, spawnAndWaitForStderr);
   t.teardown(() => node.stop());
+
   t.throws(
     () => node.init('A', []),
     /to `--build`\. The program's standard error ends with: Compiling raft$/,
@@ -93,47 +139,54 @@ test('a command that is still compiling gets its standard error, and advice to u
   t.end();
 });
 
-test('a program that fails in a step has failed only there', (t) => {
-  const fail = 'case $line in *bad*) echo "KeyError: bad" >&2; exit 1;; esac';
-  const node = new ProcessNode({ command: forEachLine(`${fail}; ${answer(1)}`), folder }, patient);
+test('a crash fails only its own step, and the next step works', (t) => {
+  const crashIfBad = 'case $line in *bad*) echo "KeyError: bad" >&2; exit 1;; esac';
+  const command = forEachLine(`${crashIfBad}; ${answer(1)}`);
+  const node = new ProcessNode({ command, folder }, patient);
+  t.teardown(() => node.stop());
   const state = node.init('A', []);
+
   t.throws(
     () => node.step(state, { type: 'ClientRequest', command: 'bad' }),
     /^Error: KeyError: bad$/,
   );
   t.deepEqual(node.step(state, timeout), { state, effects: [] });
-  node.stop();
   t.end();
 });
 
+function isRunning(pid: string) {
+  try {
+    // Signal 0 kills nothing. It throws if the process is gone.
+    return process.kill(Number(pid), 0);
+  } catch {
+    return false;
+  }
+}
+
 test('each node is a process of its own, a restart is a new one, and none is left behind', async (t) => {
-  const log = join(folder, 'log');
+  // Each process starts a child, and logs each request as "<own PID> <child's PID> <request>".
   const command = forEachLine(`echo $$ $child $line >>log; ${answer(1)}`, 'sleep 1000 & child=$!');
   const node = new ProcessNode({ command, folder }, patient);
+
   const state = node.init('A', ['B']);
   node.step(state, timeout);
   node.init('B', ['A']);
+  // A restarts from a saved state.
   node.init('A', ['B'], { currentTerm: 1 });
   node.step(state, { type: 'HeartbeatTimeout' });
   node.stop();
-  const lines = readFileSync(log, 'utf8').split('\n');
-  const processOf = (request: string) =>
-    lines.find((line) => line.includes(request))?.split(' ')[0];
-  const requests = ['"id":"A"', 'ElectionTimeout', '"id":"B"', '"saved"', 'HeartbeatTimeout'];
-  const [started, stepped, other, restarted, after] = requests.map(processOf);
-  t.equal(stepped, started);
-  t.notEqual(other, started);
-  t.notEqual(restarted, started);
-  t.equal(after, restarted);
 
-  const all = lines.flatMap((line) => line.split(' ').slice(0, 2)).filter(Boolean);
-  const isRunning = (pid: string) => {
-    try {
-      return process.kill(Number(pid), 0);
-    } catch {
-      return false;
-    }
-  };
-  for (let tries = 0; tries < 6000 && all.some(isRunning); tries++) await setTimeout(20);
-  t.deepEqual(all.filter(isRunning), []);
+  const logLines = readFileSync(join(folder, 'log'), 'utf8').split('\n');
+  const firstPidToGet = (text) => logLines.find((line) => line.includes(text))?.split(' ')[0];
+  const pidOfA = firstPidToGet('"id":"A"');
+  const pidOfRestartedA = firstPidToGet('"saved"');
+  t.equal(firstPidToGet('ElectionTimeout'), pidOfA, "A's step goes to A's process");
+  t.notEqual(firstPidToGet('"id":"B"'), pidOfA, 'B has another process');
+  t.notEqual(pidOfRestartedA, pidOfA, 'a restart gets a new process');
+  t.equal(firstPidToGet('HeartbeatTimeout'), pidOfRestartedA, 'the next step goes to that one');
+
+  // Wait up to two minutes for the processes and their children to end.
+  const allPids = logLines.flatMap((line) => line.split(' ').slice(0, 2)).filter(Boolean);
+  for (let tries = 0; tries < 6000 && allPids.some(isRunning); tries++) await setTimeout(20);
+  t.deepEqual(allPids.filter(isRunning), []);
 });

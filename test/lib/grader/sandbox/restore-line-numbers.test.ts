@@ -1,4 +1,4 @@
-// Compiled code is moved back to the lines on which it was written.
+// `restoreLineNumbers` uses a source map to move compiled code back to its original lines.
 
 import { transformSync } from 'esbuild';
 import test from 'tape';
@@ -14,7 +14,9 @@ test('a statement keeps its line, also above an import that the compiler moves t
     'export default join(`${second}`);',
   ].join('\n');
   const { code } = transformSync(source, { loader: 'ts', format: 'cjs', sourcemap: 'inline' });
+
   const lines = restoreLineNumbers(code).split('\n');
+
   const lineOf = (text) => lines.findIndex((line) => line.includes(text)) + 1;
   t.deepEqual(['first = 1', 'second = first'].map(lineOf), [3, 4]);
   t.end();

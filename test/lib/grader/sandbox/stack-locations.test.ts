@@ -1,4 +1,5 @@
-// Crashes of Rust and Java, as text, so that the tests need neither language.
+// When a student's program crashes, the grader finds the message and the student's line in its
+// standard error. The crashes of Rust and Java are given as text, so the tests need neither.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -6,47 +7,63 @@ import { selectFramesInFolder } from '../../../../lib/grader/sandbox/own-frames.
 import { parseCrash } from '../../../../lib/grader/sandbox/stack-locations.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
+/** The submission. A stack frame counts as the student's only if its file is in here. */
 const folder = createFolderWith({
   'src/main.rs': '',
   'Raft.java': '',
   'src/main/java/raft/Log.java': '',
 });
 
-function parsed(report) {
-  const errors = `debugging\n${report}\n`;
-  const { says, frames, start } = parseCrash(errors);
-  return [errors.slice(0, start), says, selectFramesInFolder(folder, frames)[0]];
+const debugOutput = 'debugging\n';
+
+/**
+ * Parses a standard error that has `debugOutput` and then this crash. Returns the text before the
+ * crash, the crash's message, and its innermost location in the submission.
+ */
+function parseAfterDebugOutput(crash) {
+  const stderr = `${debugOutput}${crash}\n`;
+  const { says, frames, start } = parseCrash(stderr);
+  return [stderr.slice(0, start), says, selectFramesInFolder(folder, frames)[0]];
 }
 
 test('a panic of Rust is quoted with its message and its line', (t) => {
   const note = 'note: run with `RUST_BACKTRACE=1` environment variable to display a backtrace';
-  for (const [thread, panic] of [
-    ["'main' (5679)", 'panicked at src/main.rs:7:14:\nindex out of bounds'],
-    ["'main'", 'panicked at src/main.rs:7:14:\nindex out of bounds'],
-    ["'main'", "panicked at 'index out of bounds', src/main.rs:7:14"],
-  ])
-    t.deepEqual(parsed(`thread ${thread} ${panic}\n${note}`), [
-      'debugging\n',
-      panic.replace('\n', ' '),
-      { file: join('src/main.rs'), line: 7 },
-    ]);
+  // The formats of different versions of Rust, newest first.
+  const formats = [
+    { thread: "'main' (5679)", panic: 'panicked at src/main.rs:7:14:\nindex out of bounds' },
+    { thread: "'main'", panic: 'panicked at src/main.rs:7:14:\nindex out of bounds' },
+    { thread: "'main'", panic: "panicked at 'index out of bounds', src/main.rs:7:14" },
+  ];
+
+  for (const { thread, panic } of formats) {
+    const parsed = parseAfterDebugOutput(`thread ${thread} ${panic}\n${note}`);
+
+    const panicInOneLine = panic.replace('\n', ' ');
+    t.deepEqual(parsed, [debugOutput, panicInOneLine, { file: join('src/main.rs'), line: 7 }]);
+  }
   t.end();
 });
 
-test('an exception of Java is quoted with its innermost cause, at a line of the submission', (t) => {
-  const outer = `Exception in thread "main" java.lang.IllegalStateException: no entry
+const javaException = `Exception in thread "main" java.lang.IllegalStateException: no entry
 \tat java.base/java.util.Optional.orElseThrow(Optional.java:403)
 \tat Raft.step(Raft.java:74)
 \tat Raft.main(Raft.java:130)`;
-  const cause =
-    'Caused by: java.lang.NullPointerException\n\tat raft.Log$Entry.<init>(Log.java:9)\n\t... 2 more';
-  t.deepEqual(parsed(outer), [
-    'debugging\n',
+
+test("an exception of Java is located in the submission, and not in Java's library", (t) => {
+  t.deepEqual(parseAfterDebugOutput(javaException), [
+    debugOutput,
     'java.lang.IllegalStateException: no entry',
     { file: 'Raft.java', line: 74 },
   ]);
-  t.deepEqual(parsed(`${outer}\n${cause}`), [
-    'debugging\n',
+  t.end();
+});
+
+test('an exception of Java that has a cause gets the message and the line of that cause', (t) => {
+  const cause =
+    'Caused by: java.lang.NullPointerException\n\tat raft.Log$Entry.<init>(Log.java:9)\n\t... 2 more';
+
+  t.deepEqual(parseAfterDebugOutput(`${javaException}\n${cause}`), [
+    debugOutput,
     'java.lang.NullPointerException',
     { file: join('src/main/java/raft/Log.java'), line: 9 },
   ]);

@@ -1,7 +1,8 @@
-// A program that crashes again and again needs no new process each time, and acts as if it had one.
+// One typo can crash a student's program in hundreds of steps. So after the first crash, the grader
+// runs it in a restart loop, which is cheaper than launching it anew (a plain start). For Python,
+// the loop is start-over.py, a parent that forks for each run. The program must not notice this.
 
-import { spawnSync } from 'node:child_process';
-import { execSync } from 'node:child_process';
+import { execSync, spawnSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { inferProgramFlags } from '../../../../apps/grader/capstone.ts';
@@ -13,210 +14,316 @@ import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/sandbox/p
 import { readPackageFile } from '../../../../lib/root.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
-const oldStarter = (ending: string, code: string) =>
-  readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`).replace(
+/**
+ * The starter program of an earlier release, whose `step` does nothing but `return effects`, with
+ * this code inserted before that statement.
+ */
+const starterRunning = (extension: string, code: string) =>
+  readPackageFile(`test/released/6ed37a5d/starter.${extension}.txt`).replace(
     'return effects',
-    `${code}; $&`,
+    `${code}; return effects`,
   );
 
-const python = oldStarter('py', 'import own; own.handle(event)');
+const pythonStarter = starterRunning('py', 'import own; own.handle(event)');
 
-/** A crash leaves a variable behind, which the next step must not see. */
+/**
+ * A module that runs `crash` on a client's request. That leaves the request in `pending`, so if the
+ * variable survived the restart, every later step would crash, too.
+ */
 const ownModule = (crash: string) => `pending = []
 def handle(event):
     pending.append(event["type"])
     if "ClientRequest" in pending: ${crash}
     pending.clear()`;
 
-for (const [what, tool, files] of [
-  ['an exception', 'python3', { 'raft.py': python, 'own.py': ownModule('pending.add(1)') }],
-  [
-    'an exit that closes its input',
-    'python3',
-    { 'raft.py': python.replace('in sys.stdin', 'in open(0)'), 'own.py': ownModule('exit("no")') },
-  ],
-  [
-    'a panic',
-    'go',
-    { 'raft.go': oldStarter('go', 'if event.Type == "ClientRequest" { panic("no") }') },
-  ],
-] as const)
+/** Each of these crashes on a client's request. Its first file is the main one. */
+const crashingPrograms = [
+  {
+    crash: 'an exception',
+    tool: 'python3',
+    // A list has no method `add`.
+    files: { 'raft.py': pythonStarter, 'own.py': ownModule('pending.add(1)') },
+  },
+  {
+    crash: 'an exit that closes its input',
+    tool: 'python3',
+    // Unlike `sys.stdin`, the file `open(0)` closes the descriptor when it is closed.
+    files: {
+      'raft.py': pythonStarter.replace('in sys.stdin', 'in open(0)'),
+      'own.py': ownModule('exit("no")'),
+    },
+  },
+  {
+    crash: 'a panic',
+    tool: 'go',
+    files: { 'raft.go': starterRunning('go', 'if event.Type == "ClientRequest" { panic("no") }') },
+  },
+];
+
+/** Restart loops need a Unix shell or `fork`. */
+const skipWithout = (tool) => ({ skip: process.platform === 'win32' || !isCommandInstalled(tool) });
+
+for (const { crash, tool, files } of crashingPrograms) {
   test(
-    `after ${what}, a program starts over, and fails only where it did before`,
-    { skip: process.platform === 'win32' || !isCommandInstalled(tool) },
+    `after ${crash}, a program restarts in its loop, and fails only where it did before`,
+    skipWithout(tool),
     (t) => {
       const folder = createFolderWith(files);
-      const commands = parseProgramCommands(inferProgramFlags(Object.keys(files)[0]), {
-        chapters: milestones,
-      });
+      const [mainFile] = Object.keys(files);
+      const commands = parseProgramCommands(inferProgramFlags(mainFile), { chapters: milestones });
       if (commands.build) execSync(commands.build, { cwd: folder });
-      let starts = 0;
-      const node = new ProcessNode(
-        { ...commands, folder },
-        { secondsPerAnswer: 600, secondsInAll: 600 },
-        (launch) => {
-          starts++;
-          return spawnWithPipes(launch);
-        },
-      );
+
+      let launches = 0;
+      const countAndSpawn = (launch) => {
+        launches++;
+        return spawnWithPipes(launch);
+      };
+      const limits = { secondsPerAnswer: 600, secondsInAll: 600 };
+      const node = new ProcessNode({ ...commands, folder }, limits, countAndSpawn);
       t.teardown(() => node.stop());
       const state = node.init('A', []);
+
       const crashes = [];
       for (let round = 0; round < 20; round++) {
         node.clearAnswerCache();
         try {
           node.step(state, { type: 'ClientRequest', command: 'x=1' });
-        } catch ({ message, locations: places }) {
-          crashes.push({ message, places });
+        } catch ({ message, locations }) {
+          crashes.push({ message, places: locations });
         }
+        // This step must not throw.
         node.step(state, { type: 'ElectionTimeout' });
       }
-      t.deepEqual(crashes, Array(20).fill(crashes[0]));
-      t.ok(starts < 15, `${starts} processes`);
+
+      t.deepEqual(crashes, Array(20).fill(crashes[0]), 'every round has the same crash');
+      // The spare processes from before the first crash have no loop, so they are used up first.
+      // But without any loop, each of the 20 crashes would need a launch.
+      t.ok(launches < 15, `${launches} launches`);
       t.end();
     },
   );
+}
 
-const needsFork = { skip: process.platform === 'win32' || !isCommandInstalled('python3') };
+const needsPython = skipWithout('python3');
 
-/** A program that evaluates each line, in the loop or with plain starts. The result says what a line gives, or how it fails. */
-function evaluator(t: test.Test, files: Record<string, string>, isLoop: boolean) {
+/**
+ * Returns a function that sends a line to a Python program, and returns its answer, or the message
+ * and the locations of its crash. After a crash, the next line goes to a restarted program. Unless
+ * `files` has another raft.py, the program evaluates each line and prints the result.
+ */
+function createEvaluator(t: test.Test, files: Record<string, string>, { inLoop }) {
   const folder = createFolderWith({
     'raft.py': `import atexit, fileinput, json, os, sys
 for line in fileinput.input(): print(eval(line), flush=True)`,
     ...files,
   });
-  const { command, loop } = parseProgramCommands(
-    { exec: 'python3 raft.py' },
-    { chapters: milestones },
-  );
+  const commands = parseProgramCommands({ exec: 'python3 raft.py' }, { chapters: milestones });
+  const command = inLoop ? commands.loop : commands.command;
+
   let running: ProgramProcess | undefined;
   const stop = () => {
     running?.stop();
     running = undefined;
   };
   t.teardown(stop);
+
   return (line: string, seconds = 600) => {
-    running ??= new ProgramProcess(
-      { command: isLoop ? loop : command, folder },
-      spawnWithPipes,
-      isLoop,
-    );
+    running ??= new ProgramProcess({ command, folder }, spawnWithPipes, inLoop);
     try {
       return running.ask(line, seconds);
-    } catch ({ message, locations: places }) {
-      if (!running.startOver()) stop();
-      // Some shells add the process ID and the command.
-      return { message: /Killed/.exec(message)?.[0] ?? message, places };
+    } catch ({ message, locations }) {
+      const isRunningAgain = running.startOver();
+      if (!isRunningAgain) stop();
+      // Some shells add the process ID and the command to "Killed", and those vary.
+      return { message: message.includes('Killed') ? 'Killed' : message, places: locations };
     }
   };
 }
 
-test('however Python ends, it goes on as after a plain start', needsFork, (t) => {
-  const files = { 'core/rules.py': 'seen = []' };
-  const seen = '__import__("core.rules").rules.seen';
-  const look = `${seen}, os.getenv("SEEN"), json.dumps(1), sys.argv, os.get_blocking(0)`;
-  const change = `${seen}.append(1), os.environ.update(SEEN="1"), setattr(json, "dumps", hex), os.set_blocking(0, False)`;
-  const lines = [
-    '1 / 0',
-    'sys.exit()',
-    'sys.exit("no")',
-    'os._exit(3)',
-    'exec("raise KeyboardInterrupt")',
-    'bytearray(1 << 60)',
-    'atexit.register(os.write, 2, b"bye"), 1 / 0',
-    '(log := open(os.dup(2), "w")).write("unflushed"), sys.exit()',
-    '(dead := __import__("weakref").proxy(set())), 1 / 0',
-    'os.kill(os.getpid(), 9)',
-  ].flatMap((end) => [`${change}, ${end}`, look]);
-  const [plain, loop] = [evaluator(t, files, false), evaluator(t, files, true)];
-  t.equal(plain(look), "([], None, '1', ['raft.py'], True)");
-  for (const line of lines) t.deepEqual(loop(line), plain(line), line.replace(change, '…'));
+test(
+  'however Python ends, the loop reports it and restarts like a plain start',
+  needsPython,
+  (t) => {
+    const files = { 'core/rules.py': 'seen = []' };
+    const plain = createEvaluator(t, files, { inLoop: false });
+    const loop = createEvaluator(t, files, { inLoop: true });
+
+    // `change` alters what could leak into the next run: a variable of the student's, the
+    // environment, a standard module, and the mode of standard input. `inspect` shows all of them.
+    const seen = '__import__("core.rules").rules.seen';
+    const change = `${seen}.append(1), os.environ.update(SEEN="1"), setattr(json, "dumps", hex), os.set_blocking(0, False)`;
+    const inspect = `${seen}, os.getenv("SEEN"), json.dumps(1), sys.argv, os.get_blocking(0)`;
+    const endings = [
+      '1 / 0',
+      'sys.exit()',
+      'sys.exit("no")',
+      'os._exit(3)',
+      'exec("raise KeyboardInterrupt")',
+      // It runs out of memory.
+      'bytearray(1 << 60)',
+      // The loop skips Python's teardown, but must still run exit handlers and flush open files.
+      'atexit.register(os.write, 2, b"bye"), 1 / 0',
+      '(log := open(os.dup(2), "w")).write("unflushed"), sys.exit()',
+      // The loop searches all objects for files to flush, and a dead proxy throws if it is touched.
+      '(dead := __import__("weakref").proxy(set())), 1 / 0',
+      'os.kill(os.getpid(), 9)',
+    ];
+
+    t.equal(plain(inspect), "([], None, '1', ['raft.py'], True)", 'nothing is changed at first');
+
+    for (const ending of endings) {
+      const crashInLoop = loop(`${change}, ${ending}`);
+      const plainCrash = plain(`${change}, ${ending}`);
+
+      t.deepEqual(crashInLoop, plainCrash, `the crash of ${ending}`);
+      t.deepEqual(loop(inspect), plain(inspect), `the run after ${ending}`);
+    }
+    t.end();
+  },
+);
+
+test("in the loop, a program's own json.py still hides the standard module", needsPython, (t) => {
+  const evaluate = createEvaluator(t, { 'json.py': 'whose = "mine"' }, { inLoop: true });
+
+  t.equal(evaluate('json.whose'), 'mine');
   t.end();
 });
 
-test("a program's own module still comes before a library of that name", needsFork, (t) => {
-  t.equal(evaluator(t, { 'json.py': 'whose = "mine"' }, true)('json.whose'), 'mine');
-  t.end();
-});
-
-const evaluating = (head: string) =>
+/** A raft.py that begins with this code, and then evaluates each line of its input. */
+const programStartingWith = (head: string) =>
   `${head}\nimport sys\nfor line in sys.stdin: print(eval(line), flush=True)`;
 
-test('the standard modules that a program imports are loaded only once', needsFork, (t) => {
-  const files = {
-    'raft.py': evaluating('"""Raft."""\nimport sys, logging\nimport own'),
-    'own.py': 'from dataclasses import dataclass',
-  };
-  const ask = evaluator(t, files, true);
-  // What the parent has loaded is frozen, and so unknown to the garbage collector.
-  const isInherited = (name: string) =>
-    ask(`all(each is not sys.modules["${name}"] for each in __import__("gc").get_objects())`);
-  t.deepEqual(['logging', 'dataclasses', 'own'].map(isInherited), ['True', 'True', 'False']);
-  t.equal(ask('"datetime" in sys.modules'), 'False');
-  t.end();
-});
+test(
+  "the loop preloads the standard modules that a program imports, and not the program's own",
+  needsPython,
+  (t) => {
+    const files = {
+      'raft.py': programStartingWith('"""Raft."""\nimport sys, logging\nimport own'),
+      'own.py': 'from dataclasses import dataclass',
+    };
+    const evaluate = createEvaluator(t, files, { inLoop: true });
+    // The parent freezes what it has loaded, which hides it from the garbage collector.
+    const isPreloaded = (name: string) =>
+      evaluate(
+        `all(each is not sys.modules["${name}"] for each in __import__("gc").get_objects())`,
+      );
 
-test('with those modules, a program still acts as after a plain start', needsFork, (t) => {
-  const token = 'whose = "mine"; __all__ = []; EXACT_TOKEN_TYPES = {}';
-  const buffer = 'logging.handlers.MemoryHandler(9, target=logging.StreamHandler())';
-  for (const [head, files, line] of [
-    [
-      `import logging.handlers\nlogging.root.addHandler(${buffer})`,
-      {},
-      'logging.warning("buffered"), sys.exit()',
-    ],
-    ['import logging, token', { 'token.py': token }, 'token.whose'],
-    [
-      'import sys\nsys.path[0] = "lib"\nimport token, logging',
-      { 'lib/token.py': token },
-      'token.whose',
-    ],
-    ['import own, logging', { 'own.py': 'def (' }, '1'],
-    [`total = 0${' + 1'.repeat(1100)}`, {}, 'total'],
-  ] as const) {
-    const all = { ...files, 'raft.py': evaluating(head) };
-    t.deepEqual(evaluator(t, all, true)(line), evaluator(t, all, false)(line), head);
+    t.deepEqual(['logging', 'dataclasses', 'own'].map(isPreloaded), ['True', 'True', 'False']);
+    t.equal(evaluate('"datetime" in sys.modules'), 'False', 'an unused module is not preloaded');
+    t.end();
+  },
+);
+
+test('with preloaded modules, a program still acts as after a plain start', needsPython, (t) => {
+  // `logging` indirectly imports the standard module `token`. This has just enough to replace it.
+  const ownToken = 'whose = "mine"; __all__ = []; EXACT_TOKEN_TYPES = {}';
+  const bufferingHandler = 'logging.handlers.MemoryHandler(9, target=logging.StreamHandler())';
+  const cases = [
+    {
+      what: 'logging flushes its buffer at the exit',
+      head: `import logging.handlers\nlogging.root.addHandler(${bufferingHandler})`,
+      line: 'logging.warning("buffered"), sys.exit()',
+    },
+    {
+      what: "the program's token.py hides the standard module",
+      head: 'import logging, token',
+      files: { 'token.py': ownToken },
+      line: 'token.whose',
+    },
+    {
+      what: 'a token.py in a folder that the program puts on its path hides the standard module',
+      head: 'import sys\nsys.path[0] = "lib"\nimport token, logging',
+      files: { 'lib/token.py': ownToken },
+      line: 'token.whose',
+    },
+    // To find the imports, the loop parses the program's files. These two can make that fail.
+    {
+      what: 'a module with a syntax error',
+      head: 'import own, logging',
+      files: { 'own.py': 'def (' },
+      line: '1',
+    },
+    { what: 'a very deep syntax tree', head: `total = 0${' + 1'.repeat(1100)}`, line: 'total' },
+  ];
+
+  for (const { what, head, files, line } of cases) {
+    const allFiles = { ...files, 'raft.py': programStartingWith(head) };
+    const loop = createEvaluator(t, allFiles, { inLoop: true });
+    const plain = createEvaluator(t, allFiles, { inLoop: false });
+
+    t.deepEqual(loop(line), plain(line), what);
   }
-  const ask = evaluator(t, { 'raft.py': evaluating('import random') }, true);
-  t.notDeepEqual(ask('sys.exit(random.random())'), ask('sys.exit(random.random())'));
   t.end();
 });
 
-test('neither a crash nor a hang leaves a process behind', needsFork, async (t) => {
-  const ask = evaluator(t, {}, true);
-  const ends = async (pid: unknown) => {
-    const signal = () => process.kill(Number(pid), 0);
-    try {
-      for (let tries = 0; tries < 3000 && signal(); tries++) await setTimeout(20);
-    } catch ({ code }) {
-      return code === 'ESRCH';
-    }
-    return false;
-  };
-  const child = ask('(s := __import__("subprocess")).Popen(["sleep", "99"], stdout=s.DEVNULL).pid');
-  ask('1 / 0');
-  t.ok(await ends(child), 'what it has started');
-  const fork = ask('os.getpid()');
-  t.match(ask('__import__("time").sleep(99)', 0.1).message, /did not print a line within/);
-  t.ok(await ends(fork), 'the fork that hangs');
+test('although `random` is preloaded, each run gets other random numbers', needsPython, (t) => {
+  const files = { 'raft.py': programStartingWith('import random') };
+  const evaluate = createEvaluator(t, files, { inLoop: true });
+
+  // Each line ends the run, with a random number as its message.
+  const firstExit = evaluate('sys.exit(random.random())');
+  const secondExit = evaluate('sys.exit(random.random())');
+
+  t.notDeepEqual(firstExit, secondExit);
+  t.end();
 });
 
-test("looking for a program's imports repeats none of its warnings", needsFork, async (t) => {
-  const code = 'pattern = "\\d"';
-  const cwd = createFolderWith({
-    'raft.py': `import own\n${code}\nimport os\nos._exit(113)`,
-    'own.py': code,
-  });
-  const warningsOf = (...script: string[]) =>
-    spawnSync('python3', ['-B', '-W', 'always', ...script, 'raft.py'], {
-      cwd,
-      encoding: 'utf8',
-      timeout: 60_000,
-    }).stderr.match(/\w+\.py(?=:\d+: \w+Warning)/g);
-  t.deepEqual(warningsOf(), ['raft.py', 'own.py']);
-  t.deepEqual(
-    warningsOf(require.resolve('../../../../lib/grader/sandbox/start-over.py')),
-    warningsOf(),
+/** Waits up to a minute for a process to end, and returns whether it did. */
+async function waitForExit(pid: unknown) {
+  try {
+    for (let tries = 0; tries < 3000; tries++) {
+      // Signal 0 kills nothing. It throws ESRCH if the process is gone.
+      process.kill(Number(pid), 0);
+      await setTimeout(20);
+    }
+  } catch ({ code }) {
+    return code === 'ESRCH';
+  }
+  return false;
+}
+
+test('in the loop, neither a crash nor a hang leaves a process behind', needsPython, async (t) => {
+  const evaluate = createEvaluator(t, {}, { inLoop: true });
+
+  // The program starts a child, and crashes.
+  const childPid = evaluate(
+    '(s := __import__("subprocess")).Popen(["sleep", "99"], stdout=s.DEVNULL).pid',
   );
+  evaluate('1 / 0');
+
+  t.ok(await waitForExit(childPid), "the crashed program's child ends");
+
+  // The restarted program hangs.
+  const forkPid = evaluate('os.getpid()');
+  const { message } = evaluate('__import__("time").sleep(99)', 0.1);
+
+  t.match(message, /did not print a line within/);
+  t.ok(await waitForExit(forkPid), 'the hanging program ends');
 });
+
+test(
+  "the loop's search for imports repeats none of a program's warnings",
+  needsPython,
+  async (t) => {
+    // Python warns about the invalid escape \d each time that it parses this.
+    const code = 'pattern = "\\d"';
+    const cwd = createFolderWith({
+      // The exit code 113 (HAS_CHILDREN in start-over.py) ends the loop, too.
+      'raft.py': `import own\n${code}\nimport os\nos._exit(113)`,
+      'own.py': code,
+    });
+    const listFilesWithWarnings = (...args: string[]) => {
+      const options = { cwd, encoding: 'utf8', timeout: 60_000 } as const;
+      const { stderr } = spawnSync('python3', ['-B', '-W', 'always', ...args], options);
+      // A warning begins like "raft.py:2: SyntaxWarning", or DeprecationWarning before Python 3.12.
+      return stderr.match(/\w+\.py(?=:\d+: \w+Warning)/g);
+    };
+    const loopScript = require.resolve('../../../../lib/grader/sandbox/start-over.py');
+
+    const afterPlainStart = listFilesWithWarnings('raft.py');
+    const inLoop = listFilesWithWarnings(loopScript, 'raft.py');
+
+    t.deepEqual(afterPlainStart, ['raft.py', 'own.py']);
+    t.deepEqual(inLoop, afterPlainStart);
+  },
+);
