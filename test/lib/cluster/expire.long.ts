@@ -139,7 +139,8 @@ test("a leader's lease ends before the follower that backs it is timed out", (t)
       run.cut(leader, other);
       run.runFor(400);
       run.partition([leader], [follower, other]);
-      // Half of the seeds check that the lease also survives the follower's restart.
+      // With half of the seeds, the follower restarts. It then can't tell when it last heard from a
+      // leader, so it must still wait for the lease to end.
       if (seed % 2 === 0) {
         run.crash(follower);
         run.restart(follower);

@@ -1,6 +1,6 @@
 // A property watches the steps of a run. If it is violated, it states two facts that contradict
-// each other. These tests show properties faulty nodes in our chapters' recorded runs, and then
-// single handwritten steps. The tests at the end cover how properties count majorities.
+// each other. The first test replays our chapters' recorded runs with faulty nodes. The next ones
+// give a property handwritten steps, and those at the end cover how properties count majorities.
 
 import test from 'tape';
 import { clientsAreSentToLeaders } from '../../../../lib/checks/properties/state-machine.ts';

@@ -191,7 +191,8 @@ longTest('messages mark optional fields and parameters with a question mark', (t
 
 longTest('each mistake has a kind, and marks the expression that is at fault', (t) => {
   // A misspelling is a wrong name for which we know the right one. A doubt is something that the
-  // compiler can't prove, such as that a value is never undefined. Any other mistake is a slip.
+  // compiler can't prove, such as that a value is never undefined. A slip is a mistake that fits no
+  // more specific kind.
   const declareTerm = 'const term = me.log.termAt(index);'; // It may be undefined, but never null.
   // The columns are the line, the kind of its mistake, and the marked expression.
   const cases = [

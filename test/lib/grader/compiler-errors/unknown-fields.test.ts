@@ -1,6 +1,7 @@
 // Students may add fields to the state (`me`), a message, or the disk, although our types lack
 // them. But a field that their code only writes or only reads must be a mistake, so its compiler
-// error "blocks": the exercise isn't solved, even if every run passes. Other errors are only notes.
+// error "blocks": the exercise isn't solved, even if every run passes. If the field is both written
+// and read, its errors are only notes, unless its name is a typo of one of ours.
 // In most cases here, the unknown field is called `mine`.
 
 import test from 'tape';

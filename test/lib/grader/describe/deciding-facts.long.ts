@@ -28,7 +28,8 @@ import { writeExercise } from '../../../chapters/attacks/student.ts';
 
 test('a new leader whose read waits only for the next heartbeat is told of a stale read', (t) => {
   // The correct rule takes a read only once the leader has committed an entry of its own term, and
-  // the read then waits for that commitIndex. This one requires neither.
+  // the read then waits for that commitIndex. This one requires neither. It also starts no round of
+  // heartbeats, but waits for the next one.
   const waitsForHeartbeat = rulesFor<Clients>().refine(readByIndex, {
     when: { 'an entry of its own term is committed': () => true },
     then(me, request) {
