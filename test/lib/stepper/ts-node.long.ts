@@ -1,4 +1,4 @@
-// ts-node hooks only `require`, so tsconfig.json has it compile each `import()` to that.
+// A student may run a chapter with ts-node. These tests check the settings for it in tsconfig.json.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -6,24 +6,26 @@ import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
 import { createFolderWith } from '../../apps/grader/handed-in.ts';
 
+const runInPackage = (command) =>
+  spawnSync(command, { cwd: packageRoot, shell: true, encoding: 'utf8' });
+
+// ts-node hooks only `require`, so tsconfig.json has it compile each `import()` to that.
 test('under ts-node, the stepper can load the parts that it imports on demand', (t) => {
-  const line = 'npx ts-node chapters/03-voting/run.ts --challenge --print';
-  const { stdout, stderr } = spawnSync(line, { cwd: packageRoot, shell: true, encoding: 'utf8' });
+  const command = 'npx ts-node chapters/03-voting/run.ts --challenge --print';
+
+  const { stdout, stderr } = runInPackage(command);
+
   t.match(stdout + stderr, /^Chapter 3: Voting/);
   t.end();
 });
 
 test('ts-node reports a type error only with --typeCheck', async (t) => {
-  const file = join(
-    createFolderWith({ 'typo.ts': "export const term: number = 'one';" }),
-    'typo.ts',
-  );
-  const run = (flags) =>
-    spawnSync(`npx ts-node --project tsconfig.json ${flags} "${file}"`, {
-      cwd: packageRoot,
-      shell: true,
-      encoding: 'utf8',
-    });
-  t.equal(run('').status, 0);
-  t.match(run('--typeCheck').stderr, /TS2322/);
+  const folder = createFolderWith({ 'typo.ts': "export const term: number = 'one';" });
+  const file = join(folder, 'typo.ts');
+
+  const unchecked = runInPackage(`npx ts-node --project tsconfig.json "${file}"`);
+  const checked = runInPackage(`npx ts-node --project tsconfig.json --typeCheck "${file}"`);
+
+  t.equal(unchecked.status, 0);
+  t.match(checked.stderr, /TS2322: Type 'string' is not assignable to type 'number'/);
 });

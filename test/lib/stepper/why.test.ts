@@ -1,4 +1,6 @@
-// `w` shows the code that ran, and what its conditions found.
+// In the stepper (the terminal program that shows a run), the key `w` explains a step: it shows the
+// source of each rule that was checked, and what its conditions found. A star (★) marks a turning
+// point, which is a step with a title. `sceneNamed(chapter, scenario)` loads a recorded run.
 
 import test from 'tape';
 import { withoutNoOp } from '../../../chapters/06-partitions/teaching/without-no-op.ts';
@@ -11,110 +13,183 @@ import { sceneNamed, screenAt } from './scenes.ts';
 import { whyAt, whyThroughout } from './why.ts';
 import { longTest } from '../../tiers.ts';
 
-longTest('every rule of every chapter and variant is found, with each part on its line', (t) => {
+/** Whether a piece of source, `{ file, line, lines }`, really begins on that line of that file. */
+function isOnItsLine(piece) {
+  if (!piece) return false;
+  const line = readPackageFile(piece.file).split('\n')[piece.line - 1];
+  return line.includes(piece.lines[0]);
+}
+
+/** Whether the source of a rule is found, with all its conditions and actions. */
+function hasCorrectSource(rule) {
+  const source = findPackageRuleSource(rule);
+  if (source?.name !== rule.name) return false;
+
+  // The variant `withoutNoOp` wraps the action of each rule, so it needn't have one to show.
+  if (source.actions.length === 0 && !withoutNoOp.rules.includes(rule)) return false;
+
+  const conditions = rule.conditions.map(({ name }) => source.conditions.get(name));
+  return [...conditions, ...source.actions].every(isOnItsLine);
+}
+
+/** The run as a student sees it who has not solved its chapter's exercise yet. */
+const hideSolution = (run) => hideExerciseSpoilers(run, buildUnsolvedView(run.chapter));
+
+longTest('the source of every rule of every chapter is found, with correct line numbers', (t) => {
   const nodes = chapters.flatMap(({ node, variants = {} }) => [node, ...Object.values(variants)]);
-  const wrong = [...new Set(nodes.flatMap(({ rules }) => rules))].filter((rule) => {
-    const source = findPackageRuleSource(rule);
-    if (source?.name !== rule.name) return true;
-    if (source.actions.length === 0 && !withoutNoOp.rules.includes(rule)) return true;
-    const parts = [
-      ...rule.conditions.map(({ name }) => source.conditions.get(name)),
-      ...source.actions,
-    ];
-    return parts.some(
-      (part) =>
-        !part || !readPackageFile(part.file).split('\n')[part.line - 1].includes(part.lines[0]),
-    );
-  });
-  t.same(
-    wrong.map(({ name, says }) => `${name}: ${says}`),
-    [],
-  );
+  const allRules = [...new Set(nodes.flatMap(({ rules }) => rules))];
+
+  const wrong = allRules
+    .filter((rule) => !hasCorrectSource(rule))
+    .map(({ name, says }) => `${name}: ${says}`);
+
+  t.same(wrong, []);
   t.end();
 });
 
-test('a refined rule shows the inherited code before its own, and the values beside a condition', (t) => {
-  const text = whyAt(sceneNamed('03-voting', 'one-vote-a-term'), 3);
+test('a refined rule shows the code that it inherits before its own', (t) => {
+  const run = sceneNamed('03-voting', 'one-vote-a-term');
+
+  const text = whyAt(run, 3);
+
+  // Chapter 3 refines chapter 2's rule adopt-newer-term: "chapters/02-terms/terms.ts:38 ✓ 38 'the
+  // message has a newer term': … chapters/03-voting/voting.ts:43 43 also(me) {"
   t.match(
     text,
     /02-terms\/terms.ts:\d+ .* me.currentTerm = .*03-voting\/voting.ts:\d+ \d+ also\(me\)/,
   );
+  t.end();
+});
+
+test('a rule that fired shows the values that a condition read, and no code for a refusal', (t) => {
+  const run = sceneNamed('03-voting', 'one-vote-a-term');
+
+  const text = whyAt(run, 3);
+
+  // "✓ 91 'has not voted for another candidate this term': … === request.from └ true: votedFor is
+  // none"
   t.match(text, /✓ \d+ 'has not voted .* request.from └ true: votedFor is none/);
+  // The rule's `otherwise` refuses the vote, and did not run.
   t.doesNotMatch(text, /otherwise\(/);
   t.end();
 });
 
 test('a rule that did not fire shows the condition that failed', (t) => {
-  const loaded = sceneNamed('01-roles', 'first-to-time-out');
+  const run = sceneNamed('01-roles', 'first-to-time-out');
+
+  // In the last step, the leader's election timer runs out.
+  const text = whyAt(run, run.trace.steps.length);
+
+  // "– start-election did not fire (§5.2, …) … ✗ <line> 'is not the leader': (me) => me.role !==
+  // 'leader' └ false: role is leader"
   t.match(
-    whyAt(loaded, loaded.trace.steps.length),
+    text,
     /– start-election did not fire .* ✗ \d+ 'is not the leader'.* └ false: role is leader/,
   );
   t.end();
 });
 
-test('where no rule was checked, w says so', (t) => {
-  const loaded = sceneNamed('01-roles', 'two-leaders');
-  t.match(whyAt(loaded, 0), /No rule has been checked yet\. Press →/);
-  t.match(whyAt(loaded, 4), /No node handled an event at this step/);
+test('at the start of a run and at a partition, w says that no rule was checked', (t) => {
+  const run = sceneNamed('01-roles', 'two-leaders');
+  const partitionStep = 4;
+
+  t.match(whyAt(run, 0), /No rule has been checked yet\. Press →/);
+  t.match(whyAt(run, partitionStep), /No node handled an event at this step/);
   t.end();
 });
 
-longTest("a student's trace shows neither the solution nor the name of a guard", (t) => {
-  const loaded = sceneNamed('07-prevote', 'outvoted');
-  const hidden = whyThroughout(hideExerciseSpoilers(loaded, buildUnsolvedView(loaded.chapter)));
-  const whole = whyThroughout(loaded);
-  for (const secret of ['does not hear from a leader', 'request.nextTerm >'])
-    t.same([whole.includes(secret), hidden.includes(secret)], [true, false], secret);
+longTest("an unsolved exercise hides the names and the code of its rules' conditions", (t) => {
+  const run = sceneNamed('07-prevote', 'outvoted');
+  // Both are from grant-pre-vote: the name of one condition, and the code of another.
+  const spoilers = ['does not hear from a leader', 'request.nextTerm >'];
+
+  const unsolvedText = whyThroughout(hideSolution(run));
+  const fullText = whyThroughout(run);
+
+  for (const spoiler of spoilers) {
+    t.same(
+      [fullText.includes(spoiler), unsolvedText.includes(spoiler)],
+      [true, false],
+      `only the full text has: ${spoiler}`,
+    );
+  }
   t.end();
 });
 
-test("a student's trace has the purpose of a rule with a task, and not its sentence", (t) => {
-  const loaded = sceneNamed('07-prevote', 'outvoted');
-  const rule = loaded.node.rules.find(({ name }) => name === 'grant-pre-vote');
-  const shown = whyThroughout(
-    hideExerciseSpoilers(loaded, buildUnsolvedView(loaded.chapter)),
-  ).replace(/\s+/g, ' ');
-  const sentences = [loaded.chapter.tasks[rule.name].purpose, rule.says];
+test("an unsolved exercise shows a rule's purpose, but not the sentence that spells it out", (t) => {
+  const run = sceneNamed('07-prevote', 'outvoted');
+  const rule = run.node.rules.find(({ name }) => name === 'grant-pre-vote');
+  const { purpose } = run.chapter.tasks[rule.name];
+
+  const text = whyThroughout(hideSolution(run)).replace(/\s+/g, ' ');
+
   t.same(
-    sentences.map((each) => shown.includes(each)),
+    [text.includes(purpose), text.includes(rule.says)],
     [true, false],
+    "the text has the task's purpose, but not the rule's description",
   );
   t.end();
 });
 
-test('a rule is found in any layout, and a half-typed one is no error', (t) => {
-  const find = (text: string) =>
-    findRuleInModule('a', { file: 'a.ts', text, findImportedModule: () => undefined });
-  const { conditions, actions } = find(
-    `// rule({\r\nconst x = rule({ name: "a", when: { 'it\\'s }': () => "//)" },\r\n\tthen: () => {\r\n\t\tgo();\r\n\t} })`,
-  );
+/** Looks for the rule named `a` in the text of a file a.ts. */
+const findRuleA = (text) =>
+  findRuleInModule('a', { file: 'a.ts', text, findImportedModule: () => undefined });
+
+test('a rule is found despite CRLF, tabs, and brackets in comments and strings', (t) => {
+  const source = [
+    '// rule({',
+    `const x = rule({ name: "a", when: { 'it\\'s }': () => "//)" },`,
+    '\tthen: () => {',
+    '\t\tgo();',
+    '\t} })',
+  ].join('\r\n');
+
+  const { conditions, actions } = findRuleA(source);
+
   t.same([...conditions.keys()], ["it's }"]);
   t.same(actions, [{ file: 'a.ts', line: 3, lines: ['then: () => {', '\tgo();', '}'] }]);
-  t.equal(find('const a = refine(a, {}); const b = rule({ name'), undefined);
+  t.end();
+});
+
+test('a rule that refines itself, next to a half-typed one, is not found and is no error', (t) => {
+  const source = 'const a = refine(a, {}); const b = rule({ name';
+
+  t.equal(findRuleA(source), undefined);
   t.end();
 });
 
 test('at a star, w begins with the earlier step that its title is about', (t) => {
-  const loaded = sceneNamed('02-terms', 'newer-term-wins');
-  const last = loaded.trace.steps.length;
-  const order = `^★ A steps down.* Step ${last - 3}: .*✓ adopt-newer-term fired.* Step ${last}: `;
-  t.match(whyAt(loaded, last), new RegExp(order));
+  const run = sceneNamed('02-terms', 'newer-term-wins');
+  const starStep = run.trace.steps.length;
+  const stepDownStep = starStep - 3;
+
+  const text = whyAt(run, starStep);
+
+  // "★ A steps down and follows B … Step 15: A receives AppendEntries … Step 18: A receives …"
+  const order = `^★ A steps down.* Step ${stepDownStep}: .*✓ adopt-newer-term fired.* Step ${starStep}: `;
+  t.match(text, new RegExp(order));
   t.end();
 });
 
-test('at a star, w names the steps that have changed a node since the star before', (t) => {
-  const loaded = sceneNamed('03-voting', 'one-vote-a-term');
-  t.match(whyAt(loaded, 12), /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
-  t.doesNotMatch(whyAt(loaded, 11), /in step 9/);
+test('only at a star, w names the steps that have changed a node since the star before', (t) => {
+  const run = sceneNamed('03-voting', 'one-vote-a-term');
+
+  const atStar = whyAt(run, 12);
+  const beforeStar = whyAt(run, 11);
+
+  // "★ B gives up and follows A On the way here (← goes back): follow-leader in step 9. Step 12: …"
+  t.match(atStar, /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
+  t.doesNotMatch(beforeStar, /in step 9/);
   t.end();
 });
 
 test('where a run opens after some steps, w explains the last of them', (t) => {
-  const text = screenAt(sceneNamed('02-terms', 'newer-term-wins'), 0, {
-    stopPosition: undefined,
-    panel: 'why',
-  });
-  t.match(text, /Start after step 9 .* Step 9: .* fired/);
+  const run = sceneNamed('02-terms', 'newer-term-wins');
+
+  // Without a position, the screen shows the place where the run opens.
+  const screen = screenAt(run, 0, { stopPosition: undefined, panel: 'why' });
+
+  // "Start after step 9 of 18 steps … Step 9: … ✓ adopt-newer-term fired"
+  t.match(screen, /Start after step 9 .* Step 9: .* fired/);
   t.end();
 });

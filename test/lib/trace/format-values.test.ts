@@ -1,21 +1,31 @@
-// The words that every page and screen shares.
+// Helpers that turn the values of a run into words, for all pages and screens.
 
 import test from 'tape';
 import { toMidSentenceCase, formatVoters } from '../../../lib/trace/format-values.ts';
 
 test('a sentence that continues another starts in lowercase, unless it starts with a name', (t) => {
-  for (const [sentence, continued] of [
-    ['It votes for A.', 'it votes for A.'],
-    ['An operator restarts A', 'an operator restarts A'],
-    ['A crashes', 'A crashes'],
-    ["B's disk stalls.", "B's disk stalls."],
-    ['RequestVote from A to B is lost', 'RequestVote from A to B is lost'],
-  ])
-    t.equal(toMidSentenceCase(sentence, ['A', 'B']), continued);
+  const nodeIds = ['A', 'B'];
+  const cases = [
+    { sentence: 'It votes for A.', expected: 'it votes for A.' },
+    // "An" only begins like the name of node A.
+    { sentence: 'An operator restarts A', expected: 'an operator restarts A' },
+    // These start with the name of a node or of a message.
+    { sentence: 'A crashes', expected: 'A crashes' },
+    { sentence: "B's disk stalls.", expected: "B's disk stalls." },
+    { sentence: 'RequestVote from A to B is lost', expected: 'RequestVote from A to B is lost' },
+  ];
+
+  for (const { sentence, expected } of cases) {
+    t.equal(toMidSentenceCase(sentence, nodeIds), expected);
+  }
   t.end();
 });
 
-test('a configuration without voters leaves no gap in a sentence', (t) => {
-  t.deepEqual([[], [[]]].map(formatVoters), ['(none)', '(none)']);
+test('a configuration without voters is formatted as (none)', (t) => {
+  // A configuration is a list of groups of voters.
+  const noGroup = [];
+  const oneEmptyGroup = [[]];
+
+  t.deepEqual([noGroup, oneEmptyGroup].map(formatVoters), ['(none)', '(none)']);
   t.end();
 });

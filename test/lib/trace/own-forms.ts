@@ -1,4 +1,6 @@
-// Replays a scenario with a node that has a form of its own for one field, and shows that run in every way.
+// A fuzzer for the code that shows runs. A student's node may have its own form for a field, such
+// as null where we have a list. `outcomeOf` replays a scenario with a node that puts an odd value
+// into one field, and then saves, opens, and renders that run.
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
@@ -29,57 +31,93 @@ const unusedFields = [
   ...['voteGranted', 'votedFor', 'commitIndex', 'nextIndex', 'machine', 'sessions'],
 ];
 
+const maxReplayedActs = 60;
+
+/** Paths that differ only in a node's ID are of one kind, such as `state.nextIndex.A`. */
 const kindOf = (path) => path.replace(/\.[A-G]\b/g, '.A');
 
-/** The node, but what it returns has the value at each place of a kind. It reads its own form back. */
-function withOwnForm(node, kind, field, value) {
-  const usual = new Map();
-  const usualOf = (own) => usual.get(JSON.stringify(own)) ?? own;
-  const inOwnForm = (result) => {
-    const own = throughJson({ state: result.state, effects: result.effects });
-    const places = pathsIn(own).filter(([path]) => kindOf(path) === kind);
-    for (const [, path] of places) {
-      const keys = field ? [...path, field] : path;
-      const holder = keys.slice(0, -1).reduce((part, key) => part[key], own);
-      if (holder?.constructor === Object || (!field && holder)) holder[keys.at(-1)] = value;
+/** Puts `value` at each path of this kind or, with `extraField`, into that field of the object. */
+function plantValue(output, { kind, extraField, value }) {
+  const places = pathsIn(output).filter(([path]) => kindOf(path) === kind);
+  for (const [, keysOfPlace] of places) {
+    const keys = extraField ? [...keysOfPlace, extraField] : keysOfPlace;
+    const parent = keys.slice(0, -1).reduce((part, key) => part[key], output);
+
+    // Only a plain object can get an extra field.
+    const canHoldValue = extraField ? parent?.constructor === Object : Boolean(parent);
+    if (canHoldValue) parent[keys.at(-1)] = value;
+  }
+}
+
+/**
+ * Wraps a node, so that its states and effects have the planted value. It still works, because a
+ * state or message that comes back to it is replaced by the original.
+ */
+function withOwnForm(node, form) {
+  const originalsByJson = new Map();
+  const toOriginal = (changed) => originalsByJson.get(JSON.stringify(changed)) ?? changed;
+
+  function toOwnForm({ state, effects }) {
+    const copy = throughJson({ state, effects });
+    plantValue(copy, form);
+    // JSON drops undefined, and turns NaN into null.
+    const output = throughJson(copy);
+
+    originalsByJson.set(JSON.stringify(output.state), state);
+    for (const [index, { message }] of effects.entries()) {
+      originalsByJson.set(JSON.stringify(output.effects?.[index]?.message), message);
     }
-    const given = throughJson(own);
-    usual.set(JSON.stringify(given.state), result.state);
-    result.effects.forEach(({ message }, place) =>
-      usual.set(JSON.stringify(given.effects?.[place]?.message), message),
-    );
-    return given;
-  };
+    return output;
+  }
+
   return {
-    init: (...given) => inOwnForm({ state: node.init(...given), effects: [] }).state,
-    step: (state, event) => inOwnForm(node.step(usualOf(state), usualOf(event))),
+    init: (...args) => toOwnForm({ state: node.init(...args), effects: [] }).state,
+    step: (state, event) => toOwnForm(node.step(toOriginal(state), toOriginal(event))),
   };
 }
 
-/** Why the run of this seed can't be shown. `refused` if the grader doesn't accept the node, and otherwise `shown`. */
+/** Draws a kind of path that occurs in this trace, maybe an extra field there, and an odd value. */
+function drawForm(random, trace) {
+  const paths = trace.steps.flatMap(({ changed, effects }) => pathsIn({ state: changed, effects }));
+  const kind = random.pick([...new Set(paths.map(([path]) => kindOf(path)))]);
+  const extraField = random.chance(0.3) ? random.pick(unusedFields) : undefined;
+  const value = wrongValues[random.between(0, wrongValues.length - 1)];
+  return { kind, extraField, value };
+}
+
+/** Formats and parses a trace, and renders it as a diagram, as text, and as a walkthrough. */
+function showInEveryWay(chapter, trace) {
+  const opened = parseTrace(formatTrace(trace, 'run'), 'run');
+  renderDiagramSvg(opened);
+  formatRunAsText(buildLoadedRun(chapter, opened));
+  buildWalkthrough(opened, { node: chapter.node, name: 'run' });
+}
+
+/**
+ * Tries the scenario and the form that this seed draws. Returns 'refused' if the grader doesn't
+ * accept what the node returns, 'shown' if all goes well, and otherwise a description of the error.
+ */
 export function outcomeOf(seed) {
   const random = randomFrom(seed);
   const chapter = random.pick(chapters);
   const scenario = random.pick(chapter.scenarios.filter(({ variant }) => !variant));
-  const { run, trace: ours } = recordScenario(chapter, scenario);
-  const paths = ours.steps.flatMap(({ changed, effects }) => pathsIn({ state: changed, effects }));
-  const kind = random.pick([...new Set(paths.map(([path]) => kindOf(path)))]);
-  const field = random.chance(0.3) ? random.pick(unusedFields) : undefined;
-  const value = wrongValues[random.between(0, wrongValues.length - 1)];
-  const keeper = new ValidatingNode(withOwnForm(chapter.node, kind, field, value), chapter);
+  const original = recordScenario(chapter, scenario);
+  const form = drawForm(random, original.trace);
+
+  const node = new ValidatingNode(withOwnForm(chapter.node, form), chapter);
+  function replay(run) {
+    for (const act of original.run.acts.slice(0, maxReplayedActs)) run.attempt(act);
+  }
+
   try {
-    const { trace } = recordRun(buildScenarioHeader(chapter, scenario), keeper, scenario, (again) =>
-      run.acts.slice(0, 60).forEach((act) => again.attempt(act)),
-    );
-    if (keeper.broken) return 'refused';
-    const opened = parseTrace(formatTrace(trace, 'run'), 'run');
-    renderDiagramSvg(opened);
-    formatRunAsText(buildLoadedRun(chapter, opened));
-    buildWalkthrough(opened, { node: chapter.node, name: 'run' });
+    const { trace } = recordRun(buildScenarioHeader(chapter, scenario), node, scenario, replay);
+    if (node.broken) return 'refused';
+    showInEveryWay(chapter, trace);
     return 'shown';
   } catch (error) {
-    if (keeper.broken) return 'refused';
-    const place = field ? `${kind}.${field}` : kind;
+    if (node.broken) return 'refused';
+    const { kind, extraField, value } = form;
+    const place = extraField ? `${kind}.${extraField}` : kind;
     return `seed ${seed}, ${chapter.name}, ${place} = ${JSON.stringify(value)}: ${error.stack}`;
   }
 }

@@ -1,10 +1,11 @@
-// Every trial of every assignment has a node that fails it. A trial that nothing fails would only cost time.
+// A trial that no node fails would only cost time. So for every trial (here, any script of runs) of
+// every assignment, there must be a faulty node that fails it, in a run that our own node passes.
 
 import test from 'tape';
 import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
 import { withFeatures } from '../../../chapters/teaching/features.ts';
 import { featureNames } from '../../../chapters/teaching/feature-names.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
@@ -16,24 +17,34 @@ import { hosts } from '../../plain/family/hosts.ts';
 import { nodeWith } from '../../plain/family/node.ts';
 import { guardsCommitted } from './safety/commit-index-slips.ts';
 
+/** The faulty node of this name in test/bugs/, the zoo. */
 const inZoo = (name) => bugs.find((bug) => bug.name === name);
 
-const planted = (mistake, host) => ({
+/** A faulty node that is made by planting a mistake in a host, which is a correct design. */
+const plantMistake = (mistake, host) => ({
   name: `${mistake} in ${host}`,
   chapter: 'figure-2',
   node: nodeWith({ ...hosts[host], mistake }),
 });
 
-const unbatched = {
+/** This node is correct, but lacks the batching that chapter 13 demands. */
+const withoutBatching = {
   name: 'the node of chapter 11',
   chapter: '13-database',
   node: assignmentNamed('11-membership').node,
 };
 
-/** test/lib/search/missing-part.long.ts plays these. */
-const failedWithoutPart = chapters.flatMap(readKnownFindings).flatMap(({ trial }) => trial ?? []);
+/**
+ * The trials that our own node fails once a part of its rules is removed. They need no line in
+ * `failedBy`, because test/lib/search/missing-part.long.ts plays them.
+ */
+const failedWithoutPart = gradedChapters
+  .flatMap(readKnownFindings)
+  .flatMap(({ trial }) => trial ?? []);
 
+/** For each trial, a node that fails it, and the assignment in which it does. */
 const failedBy = {
+  // These trials have a goal, which the node misses.
   'majority-elects': inZoo('own-vote-not-counted'),
   replicates: inZoo('never-stores-an-entry'),
   successor: inZoo('plain-commits-its-tail-after-a-heartbeat'),
@@ -43,9 +54,9 @@ const failedBy = {
   'interrupted-snapshots': inZoo('new-snapshot-restarts-the-transfer'),
   'new-member-leads': inZoo('no-vote-for-strangers'),
   'constant-changes': inZoo('new-votes-do-not-count'),
-  'batched-writes': unbatched,
-  'batched-reads': unbatched,
-  'large-messages': unbatched,
+  'batched-writes': withoutBatching,
+  'batched-reads': withoutBatching,
+  'large-messages': withoutBatching,
   'election-quorums': inZoo('own-vote-not-counted'),
   'leader-quorums': inZoo('own-log-not-counted'),
   'single-faults': inZoo('prev-term-compared-with-last-term'),
@@ -54,7 +65,8 @@ const failedBy = {
   'removal-under-writes': inZoo('joint-left-only-when-idle'),
   'deposed-during-transfer': inZoo('transfer-outlives-its-term'),
   'deposed-during-change': inZoo('change-outlives-its-term'),
-  // The others have no goal.
+
+  // The others have no goal, and the node violates a check in them.
   'two-digit-terms': inZoo('last-terms-compared-as-text'),
   'small-commits': inZoo('one-follower-commits'),
   'small-resends': guardsCommitted,
@@ -87,54 +99,70 @@ const failedBy = {
   'returning-proposer': inZoo('acceptances-never-cleared'),
   relay: inZoo('installed-snapshot-sent-with-a-stale-term'),
   bursts: inZoo('indexes-sorted-as-text'),
-  'leads-again': planted('keeps-progress-when-reelected', 'eight-by-term'),
-  'back-by-a-hint': planted('commits-past-the-request', 'twenty-pipelined'),
-  'late-rival': planted('frees-its-vote-for-a-leader', 'eight-by-term'),
-  'rival-after-restart': planted('does-not-restore-its-vote', 'eight-by-term'),
-  'replies-after-restart': planted('counts-old-acknowledgments', 'as-in-the-paper'),
+  'leads-again': plantMistake('keeps-progress-when-reelected', 'eight-by-term'),
+  'back-by-a-hint': plantMistake('commits-past-the-request', 'twenty-pipelined'),
+  'late-rival': plantMistake('frees-its-vote-for-a-leader', 'eight-by-term'),
+  'rival-after-restart': plantMistake('does-not-restore-its-vote', 'eight-by-term'),
+  'replies-after-restart': plantMistake('counts-old-acknowledgments', 'as-in-the-paper'),
   'back-by-old-requests': inZoo('leader-commit-up-to-own-log'),
   'batch-of-old-entries': inZoo('old-term-committed-by-counting'),
 };
 
-/** A node fails a goal by missing it, and any other run by breaking a check. */
-function fails(plan, node, rubric) {
+/** Plays one run. A node fails a run with a goal by missing it, and any other by a check. */
+function failsRun(plan, node, rubric) {
   const checks = plan.goal ? [] : selectChecksForNode(node, rubric);
   const { stopped, broken } = playPlan(plan, node, rubric, { checks, maxThrows: 100 });
   return plan.goal ? stopped instanceof MissedGoalError : broken.size > 0;
 }
 
-test('no trial is left without a node that fails it', (t) => {
-  const names = [...chapters, ...milestones, withFeatures(featureNames)]
-    .flatMap(({ rubric: { goals, smallCases, shortRuns, heavyRuns, furtherRuns } }) =>
-      [goals, smallCases, shortRuns, heavyRuns, furtherRuns.map(({ script }) => script)].flat(),
-    )
-    .map(({ name }) => name);
+function listTrialNames({ rubric }) {
+  const { goals, smallCases, shortRuns, heavyRuns, furtherRuns } = rubric;
+  const furtherScripts = furtherRuns.map(({ script }) => script);
+  const trials = [...goals, ...smallCases, ...shortRuns, ...heavyRuns, ...furtherScripts];
+  return trials.map(({ name }) => name);
+}
+
+test('a faulty node is listed for every trial of every assignment', (t) => {
+  const assignments = [...gradedChapters, ...milestones, withFeatures(featureNames)];
+  const names = [...new Set(assignments.flatMap(listTrialNames))];
+
   const leftOut = names.filter((name) => !(name in failedBy) && !failedWithoutPart.includes(name));
-  t.deepEqual([...new Set(leftOut)], [], 'each trial needs a line in failedBy');
+
+  t.deepEqual(leftOut, [], 'each trial needs a line in failedBy');
   t.end();
 });
 
-test('each of these nodes fails its trial, in a run that our own node passes', (t) => {
+test('each listed node fails its trial, in a run that our own node passes', (t) => {
   for (const [trial, { name, chapter, node }] of Object.entries(failedBy)) {
     const assignment = assignmentNamed(chapter);
-    const { rubric, node: ours } = assignment;
+    const { rubric, node: ourNode } = assignment;
+    // A drawn run depends on the seed of the grading, so it might catch the node only by luck.
     const plans = planRuns(assignment, 1).filter(
       (plan) => plan.script.name === trial && plan.kind !== 'drawn',
     );
-    t.ok(
-      plans.some((plan) => fails(plan, node, rubric) && !fails(plan, ours, rubric)),
-      `${trial}: ${name}`,
+
+    const isCaught = plans.some(
+      (plan) => failsRun(plan, node, rubric) && !failsRun(plan, ourNode, rubric),
     );
+
+    t.ok(isCaught, `${trial}: ${name}`);
   }
   t.end();
 });
 
-test('from chapter 3 on, our node gets to a term of two digits', (t) => {
-  const all = [...chapters, ...milestones, withFeatures([])];
-  for (const { name, node, rubric } of all.filter(({ name }) => !/^(01|02|12)/.test(name))) {
-    const { script } = rubric.furtherRuns.find((each) => each.script === twoDigitTerms);
+test('in two-digit-terms, our node reaches term 10 in every assignment with Raft elections', (t) => {
+  // Chapters 1 and 2 have no votes yet, and chapter 12 is about Paxos.
+  const assignments = [...gradedChapters, ...milestones, withFeatures([])].filter(
+    ({ name }) => !/^(01|02|12)/.test(name),
+  );
+
+  for (const { name, node, rubric } of assignments) {
+    // This throws if the assignment lacks the trial.
+    const { script } = rubric.furtherRuns.find((further) => further.script === twoDigitTerms);
+
     const { run, problem } = playTrial(script, node, 0, [], rubric.abilities);
-    t.equal(problem, undefined);
+
+    t.equal(problem, undefined, name);
     t.ok(run.stateOf('A').currentTerm >= 10, name);
   }
   t.end();

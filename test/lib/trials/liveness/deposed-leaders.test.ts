@@ -1,4 +1,6 @@
-// The runs depose a leader at each stage of a transfer or a change, and notice what it keeps.
+// Two of the grader's scripts depose a leader at each stage of a leadership transfer or a
+// membership change, and then reelect it. It must serve clients and administrators again. They
+// must catch a node that keeps state from the interrupted operation, and pass correct ones.
 
 import test from 'tape';
 import {
@@ -12,18 +14,23 @@ import { nodeWith } from '../../../plain/family/node.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-const designWith = (choices = {}) =>
+/** A correct node with all features, and with these design choices. */
+const buildCorrectNode = (choices = {}) =>
   nodeWith({ ...hosts['with-everything'], names: 'usual', hidesOptionalFields: false, ...choices });
 
-/** The seeds of the runs in which a node misses its goal. */
-const failedSeeds = (script, node) =>
+/** Plays all runs of a script, and returns the seeds of those that the node fails. */
+const findFailedSeeds = (script, node) =>
   [...Array(script.runs).keys()].filter((seed) => playTrial(script, node, seed, [], {}).problem);
 
-/** Once it has stepped down in a state for which `isAtStage` holds, a node ignores these events. */
+/**
+ * Plants a mistake: once the node has stepped down from a state for which `isAtStage` holds, it
+ * ignores all events of this type.
+ */
 const stuckAfter = (node, isAtStage, ignoredType) => ({
   ...node,
   step(before, event) {
     if (before.isStuck && event.type === ignoredType) return { state: before, effects: [] };
+
     const { state, effects } = node.step(before, event);
     const stepsDown = before.role === 'leader' && state.role !== 'leader';
     const isStuck = before.isStuck || (stepsDown && isAtStage(before));
@@ -32,16 +39,17 @@ const stuckAfter = (node, isAtStage, ignoredType) => ({
 });
 
 longTest('correct nodes pass, even one whose transfers often fail', (t) => {
-  const nodes = [
-    chapterNamed('11-membership').node,
-    designWith({ changes: 'single' }),
-    designWith({ changes: 'joint' }),
-    designWith({ successor: 'asksFirst' }),
-  ];
+  const correctNodes = {
+    'our node': chapterNamed('11-membership').node,
+    'one member changes at a time': buildCorrectNode({ changes: 'single' }),
+    'joint consensus': buildCorrectNode({ changes: 'joint' }),
+    // A transfer often fails if its target has to win a pre-vote first.
+    'the successor asks for pre-votes': buildCorrectNode({ successor: 'asksFirst' }),
+  };
 
-  for (const node of nodes) {
-    t.deepEqual(failedSeeds(deposedDuringTransfer, node), []);
-    t.deepEqual(failedSeeds(deposedDuringChange, node), []);
+  for (const [label, node] of Object.entries(correctNodes)) {
+    t.deepEqual(findFailedSeeds(deposedDuringTransfer, node), [], `transfer: ${label}`);
+    t.deepEqual(findFailedSeeds(deposedDuringChange, node), [], `change: ${label}`);
   }
   t.end();
 });
@@ -54,15 +62,17 @@ longTest('a node that is stuck after any stage of a transfer fails', (t) => {
 
   for (const [stage, isAtStage] of Object.entries(stages)) {
     for (const ignoredType of ['ClientRequest', 'TransferLeadership']) {
-      const node = stuckAfter(designWith(), isAtStage, ignoredType);
-      t.notDeepEqual(failedSeeds(deposedDuringTransfer, node), [], `${stage}: ${ignoredType}`);
+      const node = stuckAfter(buildCorrectNode(), isAtStage, ignoredType);
+
+      t.notDeepEqual(findFailedSeeds(deposedDuringTransfer, node), [], `${stage}: ${ignoredType}`);
     }
   }
   t.end();
 });
 
 longTest('a node that is stuck after any stage of a change fails', (t) => {
-  // The field `goal` is null once the new nodes have caught up.
+  // The field `goal` is null once the new nodes have caught up. A joint configuration has two
+  // groups of voters.
   const stages = {
     'catching up': ({ change }) => typeof change?.goal === 'number',
     joint: ({ configuration }) => configuration.length === 2,
@@ -72,8 +82,9 @@ longTest('a node that is stuck after any stage of a change fails', (t) => {
 
   for (const [stage, isAtStage] of Object.entries(stages)) {
     for (const ignoredType of ['ClientRequest', 'ChangeConfiguration']) {
-      const node = stuckAfter(designWith({ changes: 'joint' }), isAtStage, ignoredType);
-      t.notDeepEqual(failedSeeds(deposedDuringChange, node), [], `${stage}: ${ignoredType}`);
+      const node = stuckAfter(buildCorrectNode({ changes: 'joint' }), isAtStage, ignoredType);
+
+      t.notDeepEqual(findFailedSeeds(deposedDuringChange, node), [], `${stage}: ${ignoredType}`);
     }
   }
   t.end();
@@ -84,10 +95,13 @@ test('the message names the steps in which the leader is asked, and in which it 
 
   const { run, problem } = playTrial(deposedDuringTransfer, node, 0, [], {});
 
-  const [, asked, deposed] =
+  // "A is asked to transfer leadership to B in step 20, steps down in step 34, and is reelected.
+  // Then, after 2035 ms, the leader A refuses y=1."
+  const [, askedStep, deposedStep] =
     /transfer leadership to B in step (\d+), steps down in step (\d+)/.exec(problem);
-  t.deepEqual(run.acts[asked - 1], { type: 'transfer', node: 'A', target: 'B' });
-  t.deepEqual(run.acts[deposed - 1].message, { type: 'AppendEntries', from: 'B', to: 'A' });
+  const actInStep = (step) => run.acts[step - 1];
+  t.deepEqual(actInStep(askedStep), { type: 'transfer', node: 'A', target: 'B' });
+  t.deepEqual(actInStep(deposedStep).message, { type: 'AppendEntries', from: 'B', to: 'A' });
   t.match(problem, /the leader A refuses y=1/);
   t.end();
 });

@@ -1,4 +1,5 @@
-// Two mistakes that only stall a change of members cost the points of a goal.
+// Some mistakes are safe, but keep a change of members from ever finishing. One run of the graded
+// test changes-of-members, in which clients keep writing, must catch and explain them.
 
 import test from 'tape';
 import * as chapter11 from '../../../../chapters/11-membership/membership.ts';
@@ -14,16 +15,19 @@ import { playTrial } from '../../../../lib/trials/trial.ts';
 import { inChapter11 } from '../../../bugs/in-chapter.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 
-function failuresOf(node) {
+const seedWithConstantWrites = 2;
+
+/** Grades a node of chapter 11 by that one run, and returns the failed tests. */
+function findFailures(node) {
   const plans = planRuns(chapter, 1).filter(
-    ({ goal, seed }) => goal === changesOfMembers && seed === 2,
+    ({ goal, seed }) => goal === changesOfMembers && seed === seedWithConstantWrites,
   );
-  return assessNode(chapter, node, 1, { plans })
-    .unexplained()
-    .filter(({ status }) => status === 'failed');
+  const results = assessNode(chapter, node, 1, { plans }).unexplained();
+  return results.filter(({ status }) => status === 'failed');
 }
 
 test('a leader that waits until a new node has its very last entry is told what catching up means', (t) => {
+  // Our rule only asks for `caughtUp`. With constant writes, the last entry is a moving target.
   const { node } = inChapter11(chapter11.changeOne, {
     when: {
       'the new nodes of a change have caught up': (me) =>
@@ -31,18 +35,25 @@ test('a leader that waits until a new node has its very last entry is told what 
         newcomers(me, me.change.voters).every((id) => me.matchIndex[id] === me.log.lastIndex),
     },
   });
+  // Without enter-joint, a change can only be made by the faulty rule.
   const waiting = node.without('enter-joint');
-  // The second one sends more and more messages under steady writes.
-  for (const each of [waiting, waiting.without('skip-old-acknowledgment')]) {
-    const [{ id, verdict, details }] = failuresOf(each);
+  // This one also sends more and more messages under constant writes.
+  const waitingAndFlooding = waiting.without('skip-old-acknowledgment');
+
+  for (const faulty of [waiting, waitingAndFlooding]) {
+    const [{ id, verdict, details }] = findFailures(faulty);
+
     t.equal(id, '11-membership/changes-of-members');
     t.equal(verdict, 'While clients keep writing, a new node never becomes a voter.');
+    // "In 1000 ms, A reached the end of C's log 63 times, but … Count a new node as caught up if …
+    // it gets the entries that the leader had when the catch-up round began"
     t.match(details, /reached the end of .'s log \d+ times.*when the catch-up round began/s);
   }
   t.end();
 });
 
 test('a removed leader that counts itself among those it hears is told not to', (t) => {
+  // Our rule counts the leader only in a group of voters that it belongs to. This one always does.
   const { node } = inChapter11(chapter11.stepDown, {
     when: {
       'has not heard from a majority': ({ configuration, heardFrom }) =>
@@ -51,27 +62,34 @@ test('a removed leader that counts itself among those it hears is told not to', 
         ),
     },
   });
-  const [{ id, verdict, details }] = failuresOf(node);
+
+  const [{ id, verdict, details }] = findFailures(node);
+
   t.equal(id, '11-membership/changes-of-members');
   t.equal(verdict, 'A leader that cannot commit its own removal blocks the cluster.');
+  // "C has heard only from A for 3000 ms, but still leads. A leader that is not a voter must not
+  // count itself when …"
   t.match(details, /has heard only from . for 3000 ms.*must not count itself/s);
   t.end();
 });
 
-test('a removed leader has to step down only where CheckQuorum is asked for', (t) => {
+test('a node without CheckQuorum passes if the assignment only asks for membership', (t) => {
   const { abilities } = withFeatures(['membership']).rubric;
-  t.equal(
-    playTrial(
-      changesOfMembers,
-      textbookNode(['membership'], { changes: 'single' }),
-      2,
-      [],
-      abilities,
-    ).problem,
-    undefined,
-  );
-  for (const { name, rubric } of gradedChapters) {
-    if (rubric.abilities.transfers) t.ok(rubric.goals.includes(deafLeader), name);
+  const node = textbookNode(['membership'], { changes: 'single' });
+
+  const { problem } = playTrial(changesOfMembers, node, seedWithConstantWrites, [], abilities);
+
+  t.equal(problem, undefined);
+  t.end();
+});
+
+// The run relies on this: it expects a removed leader to step down if transfers are graded.
+test('every chapter that grades leadership transfers also grades CheckQuorum', (t) => {
+  const withTransfers = gradedChapters.filter(({ rubric }) => rubric.abilities.transfers);
+
+  for (const { name, rubric } of withTransfers) {
+    // The goal `deafLeader` is the test of CheckQuorum.
+    t.ok(rubric.goals.includes(deafLeader), name);
   }
   t.end();
 });

@@ -1,4 +1,6 @@
-// Runs of big moves find stalls and accuse no correct node, also with seeds that the grader doesn't use.
+// `BigMovesNemesis` injects large faults, such as "elect another leader", which small random ones
+// rarely add up to. It must catch two mistakes that stall a cluster, and accuse no correct node,
+// also with seeds that the grader doesn't use.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -11,42 +13,61 @@ import { assignmentFor } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { isNightly } from '../../../tiers.ts';
 
+/** A script that has only big moves, with three to five nodes. */
 const bigMoves = {
   nodes: (seed) => firstNodeIds(3 + (seed % 3)),
   play: (run, _seed, abilities) => new BigMovesNemesis(run, abilities).play(),
 };
 
-const seedsFrom = (first, length) => Array.from({ length }, (_, place) => first + place);
+const seedsFrom = (first, count) => Array.from({ length: count }, (_, index) => first + index);
 
-const problemsOf = (node, { rubric: { abilities } }, seeds, script = bigMoves): string[] =>
-  seeds.flatMap((seed) => {
-    const properties = abilities.checkQuorum ? [leadersHearQuorum] : [];
-    return playTrial(script, node, seed, properties, abilities).problem ?? [];
-  });
+/** Plays a script once for each seed, and returns the messages of the runs that fail. */
+function findProblems(script, node, assignment, seeds) {
+  const { abilities } = assignment.rubric;
+  const properties = abilities.checkQuorum ? [leadersHearQuorum] : [];
+  return seeds.flatMap(
+    (seed) => playTrial(script, node, seed, properties, abilities).problem ?? [],
+  );
+}
 
-for (const [name, problem] of [
-  [
-    'retry-waits-for-an-overwritten-entry',
+const messagesByMistake = {
+  // "for 7050 ms, a client kept sending x=91 to every leader, but got no result"
+  'retry-waits-for-an-overwritten-entry':
     /for \d+ ms, a client kept sending \S+ to every leader, but got no result/,
-  ],
-  ['quorum-check-accepts-either-group', /one half of its joint configuration/],
-]) {
-  test(`big moves find the mistake ${name}, with the grader's seeds and with others`, (t) => {
-    const { node, chapter } = stalls.find((bug) => bug.name === name);
+  // "B has not heard from a majority of the voters B C (one half of its joint configuration) …"
+  'quorum-check-accepts-either-group': /one half of its joint configuration/,
+};
+
+for (const [mistake, message] of Object.entries(messagesByMistake)) {
+  test(`big moves find the mistake ${mistake}, with the grader's seeds and with others`, (t) => {
+    const { node: faulty, chapter } = stalls.find(({ name }) => name === mistake);
     const assignment = assignmentNamed(chapter);
-    const goal = assignment.rubric.goals.find((each) => each.name.startsWith('storms-'));
-    t.match(problemsOf(node, assignment, seedsFrom(0, goal.runs), goal).join(), problem);
-    t.match(problemsOf(node, assignment, seedsFrom(1000, 60)).join(), problem);
-    t.deepEqual(problemsOf(assignment.node, assignment, seedsFrom(1000, 60)), []);
+    // The grader plays big moves as a part of its storms, which are runs with all kinds of faults.
+    const storms = assignment.rubric.goals.find(({ name }) => name.startsWith('storms-'));
+    const otherSeeds = seedsFrom(1000, 60);
+
+    const withGradedSeeds = findProblems(storms, faulty, assignment, seedsFrom(0, storms.runs));
+    const withOtherSeeds = findProblems(bigMoves, faulty, assignment, otherSeeds);
+    const withOurNode = findProblems(bigMoves, assignment.node, assignment, otherSeeds);
+
+    t.match(withGradedSeeds.join(), message);
+    t.match(withOtherSeeds.join(), message);
+    t.deepEqual(withOurNode, []);
     t.end();
   });
 }
 
 test('correct designs get through big moves, whichever features they have', (t) => {
-  for (const member of seedsFrom(firstWithFeatures - 5, isNightly ? 105 : 20)) {
-    const design = designOf(member);
-    const seeds = seedsFrom(100 * member, isNightly ? 30 : 6);
-    t.deepEqual(problemsOf(nodeWith(design), assignmentFor(design), seeds), [], `member ${member}`);
+  // `designOf` draws a correct design of Raft from a seed. The first five have only Figure 2.
+  const designSeeds = seedsFrom(firstWithFeatures - 5, isNightly ? 105 : 20);
+
+  for (const designSeed of designSeeds) {
+    const design = designOf(designSeed);
+    const runSeeds = seedsFrom(100 * designSeed, isNightly ? 30 : 6);
+
+    const problems = findProblems(bigMoves, nodeWith(design), assignmentFor(design), runSeeds);
+
+    t.deepEqual(problems, [], `design ${designSeed}`);
   }
   t.end();
 });

@@ -1,4 +1,6 @@
-// Progress is demanded of the fewest nodes that are enough, and never of fewer.
+// The grader takes away all nodes but a minimal quorum (a smallest set with which Raft must work),
+// and expects progress. It must never keep too few, and must catch a node that needs more. The
+// option `leader` says whether that quorum should include the leader ('stays') or not ('goes').
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -24,70 +26,108 @@ import { majorityOfTheUnion } from '../../../bugs/edited.ts';
 import { longTest } from '../../../tiers.ts';
 
 const membership = assignmentNamed('11-membership');
-const nodes = firstNodeIds(5);
 
-/** A node is `[voters, entries, role]`, such as `['ABC BCD', 2, 'leader']`. The others have the voters A B C and no entry. */
-function fewest(states, leader = 'goes'): string {
-  const init = (id, peers) => {
-    const [voters, length, role = 'follower'] = states[id] ?? ['ABC', 0];
+/**
+ * Returns the minimal quorum, such as 'BC', of the nodes A to E in these states. In a state,
+ * `voters: 'ABC BCD'` is a joint configuration of two groups, and `entries` is the log's length.
+ * A node that isn't listed is a follower with the voters A, B, and C, and an empty log.
+ */
+function quorumOf(states, { leader }) {
+  function init(id, peers) {
+    const { voters = 'ABC', entries = 0, role = 'follower' } = states[id] ?? {};
     const configuration = voters.split(' ').map((group) => group.split(''));
-    const log = Array.from({ length }, () => ({ term: 1, command: 'x=1' }));
+    const log = Array.from({ length: entries }, () => ({ term: 1, command: 'x=1' }));
     return { id, peers, role, configuration, log };
-  };
+  }
+  const nodes = firstNodeIds(5);
   const run = new Run({ init, step: (state) => ({ state, effects: [] }) }, { nodes });
+
   return findMinimalQuorum(run, nodes, { leader }).join('');
 }
 
 test('a joint configuration takes a majority of each group, and no more', (t) => {
-  const joint = (voters) => ({ A: [voters, 2, 'leader'], B: [voters, 2], C: [voters, 1] });
-  t.equal(fewest(joint('ABC BCD')), 'BC');
-  t.equal(fewest(joint('ABC BCD'), 'stays'), 'ACD', 'C has more to catch up with than B');
-  t.equal(fewest(joint('ABC ADE')), 'BCDE');
+  const statesWith = (voters) => ({
+    A: { voters, entries: 2, role: 'leader' },
+    B: { voters, entries: 2 },
+    C: { voters, entries: 1 },
+  });
+
+  t.equal(quorumOf(statesWith('ABC BCD'), { leader: 'goes' }), 'BC');
+  // ABC and ABD would do, too, but a tie goes to the shortest logs.
+  t.equal(quorumOf(statesWith('ABC BCD'), { leader: 'stays' }), 'ACD');
+  // These groups share only A. Without it, both of the other nodes of each group are needed.
+  t.equal(quorumOf(statesWith('ABC ADE'), { leader: 'goes' }), 'BCDE');
   t.end();
 });
 
 test('a configuration that only the leader stores counts only if the leader stays', (t) => {
-  const states = { A: ['ABC DE', 2, 'leader'], B: ['ABC', 1] };
-  t.equal(fewest(states), 'BC');
-  t.equal(fewest(states, 'stays'), 'ACDE');
+  const states = {
+    A: { voters: 'ABC DE', entries: 2, role: 'leader' },
+    B: { voters: 'ABC', entries: 1 },
+  };
+
+  t.equal(quorumOf(states, { leader: 'goes' }), 'BC');
+  t.equal(quorumOf(states, { leader: 'stays' }), 'ACDE');
   t.end();
 });
 
 test('an old configuration does not count if a newer log keeps its nodes from winning', (t) => {
-  t.equal(fewest({ A: ['ABCD', 1, 'leader'], B: ['ABCD', 1] }), 'BCD');
+  const states = {
+    A: { voters: 'ABCD', entries: 1, role: 'leader' },
+    B: { voters: 'ABCD', entries: 1 },
+  };
+
+  // B and C are a majority of C's voters, but B won't vote for C's empty log. B needs three votes.
+  t.equal(quorumOf(states, { leader: 'goes' }), 'BCD');
   t.end();
 });
 
-test('a removed leader stays if nobody else can win', (t) => {
-  const others = { C: ['AB', 0], D: ['AB', 0], E: ['AB', 0] };
-  t.equal(fewest({ ...others, A: ['B', 1, 'leader'], B: ['AB', 0] }), 'AB');
-  t.equal(fewest({ ...others, A: ['B', 1], B: ['AB', 0] }), 'ABCDE', 'without a leader, all stay');
+test('a removed leader stays in the quorum if nobody else can win', (t) => {
+  // Only A has the entry that removes it. B still needs A's vote, but its log is too short for it.
+  const removed = { voters: 'B', entries: 1 };
+  const unaware = { voters: 'AB', entries: 0 };
+  const others = { B: unaware, C: unaware, D: unaware, E: unaware };
+
+  const withLeader = quorumOf({ A: { ...removed, role: 'leader' }, ...others }, { leader: 'goes' });
+  const withoutLeader = quorumOf({ A: removed, ...others }, { leader: 'goes' });
+
+  t.equal(withLeader, 'AB');
+  t.equal(withoutLeader, 'ABCDE', 'if no set of nodes is a quorum, all stay');
   t.end();
 });
 
-test('nodes that their own change makes too few are not blamed, and get help', (t) => {
+test('if a change of voters makes the quorum too small, another is chosen without blame', (t) => {
   const run = new Run(membership.node, { nodes: firstNodeIds(3), seed: 1 });
   expectAnswered(run, 'x=1');
-  const { id } = findOrWaitForLeader(run);
-  const served = [];
-  withMinimalQuorum(run, { rest: 'down', leader: 'stays' }, (run, kept) => {
-    if (votersOf(run, id).length === 3) changeVotersTo(run, [id, ...nodesExcept(run, ...kept)]);
-    expectAnswered(run, 'x=2', kept);
-    served.push(kept.toSorted());
+  const leader = findOrWaitForLeader(run).id;
+
+  // The first quorum is the leader and one follower. The change replaces that follower by the node
+  // that is down, so this callback is abandoned midway, and called again with another quorum.
+  const quorumsThatAnswered = [];
+  withMinimalQuorum(run, { rest: 'down', leader: 'stays' }, (run, quorum) => {
+    const isUnchanged = votersOf(run, leader).length === 3;
+    if (isUnchanged) changeVotersTo(run, [leader, ...nodesExcept(run, ...quorum)]);
+    expectAnswered(run, 'x=2', quorum);
+    quorumsThatAnswered.push(quorum.toSorted());
   });
-  t.deepEqual(served, [votersOf(run, id)]);
-  t.equal(served[0].length, 2);
+
+  t.deepEqual(quorumsThatAnswered, [votersOf(run, leader)], 'only the new voters answer');
+  t.equal(quorumsThatAnswered[0].length, 2, 'the change has removed one of the three voters');
   t.end();
 });
 
-longTest('each mistake that needs too many nodes misses a goal', (t) => {
+longTest('each faulty node that needs more than a quorum fails a run about membership', (t) => {
   for (const { name, node } of tooMany) {
-    const misses = (goal, seed) =>
-      playTrial(goal, node, seed, [], membership.rubric.abilities).problem;
-    t.ok(
-      misses(changesOfMembers, 1) ?? misses(changesOfMembers, 0) ?? misses(unreachableNode, 0),
-      name,
-    );
+    const findProblem = (trial, seed) =>
+      playTrial(trial, node, seed, [], membership.rubric.abilities).problem;
+
+    // In changesOfMembers, seed 1 has crashes, and seed 0 has lost messages.
+    const problem =
+      findProblem(changesOfMembers, 1) ??
+      findProblem(changesOfMembers, 0) ??
+      findProblem(unreachableNode, 0);
+
+    t.ok(problem, name);
   }
   t.end();
 });
@@ -97,9 +137,15 @@ longTest(
   (t) => {
     const { abilities } = withFeatures(['membership']).rubric;
     const node = textbookNode(['membership'], { changes: 'single' });
-    // In these rare storms, the change never ends unless the administrator crashes a new node that has deposed the leader.
-    for (const seed of [214, 449])
-      t.equal(playTrial(stormsWithChanges, node, seed, [], abilities).problem, undefined);
+    // In these rare runs, the change never ends unless the simulated administrator crashes a new
+    // node that has deposed the leader.
+    const seeds = [214, 449];
+
+    for (const seed of seeds) {
+      const { problem } = playTrial(stormsWithChanges, node, seed, [], abilities);
+
+      t.equal(problem, undefined, `seed ${seed}`);
+    }
     t.end();
   },
 );
@@ -109,10 +155,14 @@ longTest(
   async (t) => {
     const node = await majorityOfTheUnion();
     const plans = planRuns(membership, 1).filter(({ goal }) => goal === changesOfMembers);
+
     const results = assessNode(membership, node, 1, { plans }).unexplained();
+
     const { id, verdict, details } = results.find(({ status }) => status === 'failed');
     t.equal(id, '11-membership/changes-of-members');
     t.equal(verdict, 'The nodes never agree on a leader.');
+    // "Only B and C are up. That is enough for a majority of each group of voters in C's joint
+    // configuration: (old A B C, new B C D)"
     t.match(details, /Only . and . are up\. That is enough for a majority of each group of voters/);
     t.end();
   },

@@ -1,4 +1,5 @@
-// The first few choices have every pair of values.
+// Pairwise testing: a choice gives each factor a value, and there are too many choices to try all.
+// So the first few seeds get choices that together have every pair of values of two factors.
 
 import test from 'tape';
 import { PairwiseCombinations } from '../../../../lib/trials/nemesis/pairwise.ts';
@@ -9,25 +10,34 @@ const factors = {
   crash: [true, false],
   loss: [0, 1, 2],
 };
+const possibleChoices = 3 * 4 * 2 * 3;
 
-test('a few choices cover every pair of values, and later seeds get others', (t) => {
+test('at most 15 choices cover every pair of values', (t) => {
+  const settings = Object.entries(factors).flatMap(([factor, values]) =>
+    values.map((value) => ({ factor, value })),
+  );
+  const pairs = settings.flatMap((one) =>
+    settings.filter(({ factor }) => factor !== one.factor).map((other) => [one, other]),
+  );
+
   const combinations = new PairwiseCombinations(factors);
-  const covering = combinations.covering.map((_, seed) => combinations.of(seed));
-  const values = Object.entries(factors).flatMap(([name, all]) =>
-    all.map((value) => ({ name, value })),
-  );
-  const missing = values.flatMap((one) =>
-    values.filter(
-      (other) =>
-        other.name !== one.name &&
-        !covering.some((each) => each[one.name] === one.value && each[other.name] === other.value),
-    ),
-  );
-  t.deepEqual(missing, []);
-  t.ok(covering.length <= 15, `${covering.length} of 72`);
-  const later = Array.from({ length: 600 }, (_, seed) =>
-    JSON.stringify(combinations.of(seed + 20)),
-  );
-  t.equal(new Set(later).size, 72);
+  const firstChoices = combinations.covering.map((_, seed) => combinations.of(seed));
+
+  const isCovered = (pair) =>
+    firstChoices.some((choice) => pair.every(({ factor, value }) => choice[factor] === value));
+  const missingPairs = pairs.filter((pair) => !isCovered(pair));
+  t.deepEqual(missingPairs, []);
+  // The pairs of size and load alone take 3 × 4 = 12 choices.
+  t.ok(firstChoices.length <= 15, `${firstChoices.length} of ${possibleChoices}`);
+  t.end();
+});
+
+test('later seeds get every possible choice', (t) => {
+  const combinations = new PairwiseCombinations(factors);
+  const laterSeeds = Array.from({ length: 600 }, (_, index) => 20 + index);
+
+  const choices = laterSeeds.map((seed) => JSON.stringify(combinations.of(seed)));
+
+  t.equal(new Set(choices).size, possibleChoices);
   t.end();
 });

@@ -1,4 +1,6 @@
-// The heavy runs find what needs long logs or a busy leader, and cost a node nothing unless it is unsafe.
+// In the grader's heavy runs, clients send bursts of writes, so that logs get longer than a batch
+// (the most entries that a leader sends in one message). These runs must find the mistakes that
+// need long logs or a busy leader, and must cost a node no points unless it is unsafe.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -15,28 +17,37 @@ import { nodeWith } from '../../../plain/family/node.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { readProbeCommits } from '../../../bugs/edited.ts';
 
-const repair = assignmentNamed('capstone-repair');
-const pastTheBatch = [['["leaderCommit"], last_new)', '["leaderCommit"], len(me["log"]))']];
+const repairAssignment = assignmentNamed('capstone-repair');
 
-/** After a skip to the first index of a term, a batch can end before the entries that conflict. */
-const skipsTerms = [
+function gradeByHeavyRuns(assignment, node) {
+  const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
+  return assessNode(assignment, node, 1, { plans });
+}
+
+/**
+ * The mistake, as an edit of raft.py. The original follower limits leaderCommit to the last entry
+ * of the request. This one limits it to the end of its own log, which may have conflicting entries.
+ */
+const commitPastBatch = [['["leaderCommit"], last_new)', '["leaderCommit"], len(me["log"]))']];
+
+/**
+ * Correct edits that let the mistake show. The original leader backs off by one entry. This one
+ * skips to the first index of a term, so a batch can end before the entries that conflict.
+ */
+const backOffByTerm = [
+  // A rejection gets a hint: the index after the log, or the first one of the conflicting term.
   [
     'index=prev)',
     'index=prev, hint=len(me["log"]) + 1 if prev > len(me["log"]) else ' +
       '[entry["term"] for entry in me["log"]].index(term_at(me, prev)) + 1)',
   ],
+  // The leader sets nextIndex to that hint.
   ['[peer] -= 1', '[peer] = max(m["hint"], me["matchIndex"][peer] + 1)'],
 ];
 
-const underLoad = (assignment, node) =>
-  assessNode(assignment, node, 1, {
-    plans: planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy'),
-  });
-
-const failedIn = (results) => results.filter(({ status }) => status === 'failed');
-
-function withBatch(batch, mistakes, use) {
-  const edits = [['BATCH = 4', `BATCH = ${batch}`], ...skipsTerms, ...mistakes];
+/** Starts a correct Python node with this batch size and these edits, for the time of `use`. */
+function withPythonNode({ batchSize, mistake = [] }, use) {
+  const edits = [['BATCH = 4', `BATCH = ${batchSize}`], ...backOffByTerm, ...mistake];
   const node = new ProcessNode(pythonWith('test/plain/raft.py', edits));
   try {
     use(node);
@@ -46,134 +57,186 @@ function withBatch(batch, mistakes, use) {
 }
 
 test('a follower that commits past the end of a batch is unsafe, with batches of 3 to 32', (t) => {
-  for (const batch of [3, 4, 8, 16, 32]) {
-    for (const assignment of [repair, assignmentNamed('capstone-restart')]) {
-      withBatch(batch, pastTheBatch, (node) =>
+  for (const batchSize of [3, 4, 8, 16, 32]) {
+    for (const assignment of [repairAssignment, assignmentNamed('capstone-restart')]) {
+      withPythonNode({ batchSize, mistake: commitPastBatch }, (node) => {
+        const { unsafe } = gradeByHeavyRuns(assignment, node).verdict;
+
         t.equal(
-          underLoad(assignment, node).verdict.unsafe?.harm,
+          unsafe?.harm,
           'A node can apply the wrong entry, or an entry that it does not have.',
-          `${assignment.name}, ${batch}`,
-        ),
-      );
+          `${assignment.name}, batches of ${batchSize}`,
+        );
+      });
     }
   }
   t.end();
 });
 
-test('its run is shortened to little more than one batch, and the rule is named', (t) => {
-  withBatch(4, pastTheBatch, (node) => {
-    const { shortest, cause } = underLoad(repair, node).explained().diagnosis;
+test('a commit past the batch is shown in at most 35 steps, and blamed on the right rule', (t) => {
+  withPythonNode({ batchSize: 4, mistake: commitPastBatch }, (node) => {
+    const { shortest, cause } = gradeByHeavyRuns(repairAssignment, node).explained().diagnosis;
+
     t.ok(shortest.acts.length <= 35, `${shortest.acts.length} steps`);
     t.equal(cause?.rule, 'learn-commit-index');
   });
   t.end();
 });
 
-test('without the mistake, that node is safe, even with one entry for each heartbeat', (t) => {
-  withBatch(1, [], (node) => t.deepEqual(failedIn(underLoad(repair, node).unexplained()), []));
+test('the Python node passes without a mistake, even with batches of one entry', (t) => {
+  withPythonNode({ batchSize: 1 }, (node) => {
+    const results = gradeByHeavyRuns(repairAssignment, node).unexplained();
+
+    const failures = results.filter(({ status }) => status === 'failed');
+    t.deepEqual(failures, []);
+  });
   t.end();
 });
 
 test('a follower that takes the commit index from the probe of a read is unsafe', async (t) => {
-  const clients = assignmentNamed('09-clients');
+  // To confirm a read, this leader sends a message of its own, with leaderCommit. A follower adopts
+  // that index without comparing logs.
   const node = await readProbeCommits();
-  const { diagnosis, results } = underLoad(clients, node).explained();
-  t.equal(results.find(({ isMain }) => isMain).id, '09-clients/safety');
-  // Either the probe must not carry that index, or the follower must not trust it.
+
+  const { diagnosis, results } = gradeByHeavyRuns(assignmentNamed('09-clients'), node).explained();
+
+  const mainFailure = results.find(({ isMain }) => isMain);
+  t.equal(mainFailure.id, '09-clients/safety');
+  // Either the follower's rule must not trust that index, or the leader's rule must not send it.
   const { rule, alternative } = diagnosis.cause;
   t.deepEqual([rule, alternative?.rule], ['confirm-read', 'read-by-index']);
   t.ok(diagnosis.shortest.acts.length <= 25, `${diagnosis.shortest.acts.length} steps`);
   t.end();
 });
 
-test('wrong entries that outlast a snapshot are found, also if only a crash leaves them there', (t) => {
+test('conflicting entries that outlast a snapshot are found, also if that takes a crash', (t) => {
   for (const mistake of ['conflicting-suffix-kept', 'log-cut-after-the-snapshot']) {
     const { chapter, node } = bugs.find(({ name }) => name === mistake);
-    const { unsafe } = underLoad(assignmentNamed(chapter), node).verdict;
+
+    const { unsafe } = gradeByHeavyRuns(assignmentNamed(chapter), node).verdict;
+
     t.equal(unsafe?.check.property.name, 'Log Matching', mistake);
   }
   t.end();
 });
 
-/** Expects a member of the family to be safe, and unsafe once `mistake` takes its steps. */
-function isFoundIn(t, seed, mistake, choices = {}) {
-  const design = { ...designOf(seed), names: 'usual', ...choices };
+/**
+ * Asserts that the heavy runs find a design safe, but unsafe once `faultyStep(step, state, event)`
+ * wraps its `step`. `designOf(seed)` draws such a design: a correct combination of the choices in
+ * which implementations of Raft differ. The end of each title says what is special about its case.
+ */
+function assertUnsafeOnlyWith(t, drawnDesign, faultyStep) {
+  // A faulty step needs to know the names of the fields.
+  const design = { ...drawnDesign, names: 'usual' };
   const { init, step } = nodeWith(design);
-  const unsafeIn = (node) => underLoad(assignmentFor(design), node).verdict.unsafe;
-  t.equal(unsafeIn({ init, step }), undefined);
-  t.ok(unsafeIn({ init, step: (state, event) => mistake(step, state, event) }));
-  t.end();
+  const faultyNode = { init, step: (state, event) => faultyStep(step, state, event) };
+  const findUnsafety = (node) => gradeByHeavyRuns(assignmentFor(design), node).verdict.unsafe;
+
+  t.equal(findUnsafety({ init, step }), undefined, 'safe without the mistake');
+  t.ok(findUnsafety(faultyNode), 'unsafe with the mistake');
 }
 
-test('a vote for any log in a transfer is found, when TimeoutNow arrives after the leader gave up', (t) =>
-  isFoundIn(t, 344, (step, state, event) =>
-    step(state, event.isTransfer ? { ...event, lastLogTerm: event.term } : event),
-  ));
+test('a vote for any log in a transfer is found, when TimeoutNow arrives after the leader gave up', (t) => {
+  // In a leadership transfer, the candidate's log always seems up to date.
+  function voteForAnySuccessor(step, state, event) {
+    return step(state, event.isTransfer ? { ...event, lastLogTerm: event.term } : event);
+  }
 
-test('an old acknowledgment that counts is found, when it arrives after a restart and a reelection', (t) =>
-  isFoundIn(t, 320, (step, state, event) => {
+  assertUnsafeOnlyWith(t, designOf(344), voteForAnySuccessor);
+  t.end();
+});
+
+test('an old acknowledgment that counts is found, when it arrives after a restart and a reelection', (t) => {
+  function takeOldReplyAsCurrent(step, state, event) {
     const isOld = event.type === 'AppendEntriesReply' && event.term < state.currentTerm;
     return step(state, isOld ? { ...event, term: state.currentTerm } : event);
-  }));
+  }
 
-test('wrong entries that outlast a snapshot are found, also if the leader is slow to apply', (t) =>
-  isFoundIn(t, 592, (step, state, event) => {
+  assertUnsafeOnlyWith(t, designOf(320), takeOldReplyAsCurrent);
+  t.end();
+});
+
+test('conflicting entries that outlast a snapshot are found, also if the leader is slow to apply', (t) => {
+  // The follower keeps the entries after a snapshot, even if its log conflicts with that snapshot.
+  function keepEntriesAfterSnapshot(step, state, event) {
     const result = step(state, event);
     if (event.type !== 'InstallSnapshot') return result;
+
     const entries = logOf(state).entriesFrom(logOf(result.state).lastIncludedIndex + 1);
     return { ...result, state: { ...result.state, log: { ...result.state.log, entries } } };
-  }));
+  }
 
-test('a log that is cut in a write of its own is found, also if a write that changes nothing follows', (t) =>
-  isFoundIn(t, 530, (step, state, event) => {
+  assertUnsafeOnlyWith(t, designOf(592), keepEntriesAfterSnapshot);
+  t.end();
+});
+
+test('a log that is cut in a write of its own is found, also if a write that changes nothing follows', (t) => {
+  // One write discards the start of the log for a snapshot, and cuts off its end (`upTo`). This
+  // makes two writes of it, so a crash between them leaves the conflicting entries on disk.
+  function splitWrite(effect) {
+    const { upTo, ...rest } = effect.fields?.log ?? {};
+    if (upTo === undefined || rest.lastIncludedIndex === undefined) return [effect];
+
+    const withoutCut = { ...effect, fields: { ...effect.fields, log: rest } };
+    const cut = { ...effect, fields: { log: { upTo } } };
+    return [withoutCut, cut];
+  }
+  function cutLogSeparately(step, state, event) {
     const result = step(state, event);
-    const apart = (effect) => {
-      const { upTo, ...rest } = effect.fields?.log ?? {};
-      if (upTo === undefined || rest.lastIncludedIndex === undefined) return effect;
-      const cut = { ...effect, fields: { log: { upTo } } };
-      return [{ ...effect, fields: { ...effect.fields, log: rest } }, cut];
-    };
-    return { ...result, effects: result.effects.flatMap(apart) };
-  }));
+    return { ...result, effects: result.effects.flatMap(splitWrite) };
+  }
+
+  assertUnsafeOnlyWith(t, designOf(530), cutLogSeparately);
+  t.end();
+});
 
 test('a commit past the batch is found, also if the node compacts its log early', (t) => {
-  const choices = {
+  const design = {
+    ...designOf(320),
     entriesPerMessage: 3,
     entriesPerSnapshot: 10,
     trailingEntries: 0,
     backoff: 'commitIndex',
+    heartbeat: 'entries',
+    pipelines: false,
+    alsoSaves: 'nothing',
   };
-  isFoundIn(
-    t,
-    320,
-    (step, state, event) => {
-      const result = step(state, event);
-      if (event.type !== 'AppendEntries' || !result.effects.some(({ message }) => message?.success))
-        return result;
-      const known = Math.min(event.leaderCommit, logOf(result.state).lastIndex);
-      return {
-        ...result,
-        state: { ...result.state, commitIndex: Math.max(result.state.commitIndex, known) },
-      };
-    },
-    { ...choices, heartbeat: 'entries', pipelines: false, alsoSaves: 'nothing' },
-  );
+  // The follower limits leaderCommit to the end of its own log, instead of the end of the request.
+  function commitUpToOwnLog(step, state, event) {
+    const result = step(state, event);
+    const isAccepted =
+      event.type === 'AppendEntries' && result.effects.some(({ message }) => message?.success);
+    if (!isAccepted) return result;
+
+    const limited = Math.min(event.leaderCommit, logOf(result.state).lastIndex);
+    const commitIndex = Math.max(result.state.commitIndex, limited);
+    return { ...result, state: { ...result.state, commitIndex } };
+  }
+
+  assertUnsafeOnlyWith(t, design, commitUpToOwnLog);
+  t.end();
 });
 
 test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
+  const ours = repairAssignment.node;
+  // Our node's log gets longer than this only in the heavy runs.
+  const maxLogLength = 66;
   const errors = [
     new Error('the log is full'),
     new LimitError('its steps take too long', { isFinal: true }),
   ];
+
   for (const error of errors) {
-    let isGone = false;
+    let hasGivenUp = false;
     const step = (state, event) => {
-      isGone ||= state.log.lastIndex > 66;
-      if (isGone) throw error;
-      return repair.node.step(state, event);
+      if (state.log.lastIndex > maxLogLength) hasGivenUp = true;
+      if (hasGivenUp) throw error;
+      return ours.step(state, event);
     };
-    const { failed } = graded({ chapter: repair.name, node: { init: repair.node.init, step } });
-    t.ok(isGone);
+
+    const { failed } = graded({ chapter: repairAssignment.name, node: { init: ours.init, step } });
+
+    t.ok(hasGivenUp, 'some run makes the node throw');
     t.deepEqual(failed, [], error.message);
   }
   t.end();

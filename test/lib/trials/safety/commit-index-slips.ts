@@ -1,8 +1,13 @@
-// Answers to chapters 4 and 5 that are unsafe only if a follower has a particular commitIndex.
+// Two nodes with a slip (a small mistake in one rule), for testing the grader. Each is a chapter's
+// own node with one edit, and is unsafe only if a follower has a particular commitIndex.
 
 import { replication } from '../../../../chapters/04-replication/replication.ts';
 import { conflictBackoff } from '../../../../chapters/05-conflict-backoff/conflict-backoff.ts';
 
+/**
+ * The original rule stores the entries of any request that matches the log. This one skips them if
+ * the request begins below commitIndex, although the follower still acknowledges them.
+ */
 export const guardsCommitted = {
   name: 'a follower that skips a request that begins with committed entries',
   chapter: '04-replication',
@@ -18,6 +23,10 @@ export const guardsCommitted = {
   })),
 };
 
+/**
+ * The original rule only deletes the entries from a conflict on. This one then commits the rest of
+ * the log, which the leader may not have committed.
+ */
 export const commitsWhatItKeeps = {
   name: 'a follower that commits all entries before a conflict',
   chapter: '05-conflict-backoff',

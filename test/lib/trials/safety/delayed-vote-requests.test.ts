@@ -1,4 +1,6 @@
-// A rival's requests reach nodes at each stage of an election and a repair, where only a faulty node breaks a check.
+// In the grader's script `delayedVoteRequests`, A is elected and repairs B's log. With each seed,
+// the delayed vote requests of a rival, C, arrive after a different step of that. The script must
+// reach every such step, and catch a voter that grants a request at the wrong moment.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -12,56 +14,80 @@ import { longTest } from '../../../tiers.ts';
 
 const chapter = assignmentNamed('07-prevote');
 
-/** For each run, the event that a node handled just before the last requests of C, and their types. */
-function listInterruptions(node) {
-  return Array.from({ length: delayedVoteRequests.runs }, (_, seed) => {
-    const run = createTrialRun(delayedVoteRequests, node, seed);
-    const steps = [];
-    run.listen((step) => steps.push(step));
-    delayedVoteRequests.play(run, seed, {});
-    const receiver = steps.findLast(({ event }) => event?.from === 'C').node;
-    const start = steps.findLastIndex(({ event }) => event?.type === 'ElectionTimeout');
-    const events = steps.slice(start).flatMap((step) => (step.node === receiver ? step.event : []));
-    const requests = events.filter(({ from }) => from === 'C');
-    const { type, success } = events[events.indexOf(requests[0]) - 1];
-    return [success === false ? 'rejection' : type, requests.map((each) => each.type).join(' ')];
-  });
+function recordSteps(node, seed) {
+  const run = createTrialRun(delayedVoteRequests, node, seed);
+  const steps = [];
+  run.listen((step) => steps.push(step));
+  delayedVoteRequests.play(run, seed, {});
+  return steps;
 }
 
-const fromVoteOn = [
-  'RequestVote',
-  'RequestVoteReply',
-  'AppendEntries',
-  'rejection',
-  'AppendEntries',
-  'AppendEntriesReply',
+/**
+ * Describes where C's delayed requests interrupt a run. Returns a pair: the event that their
+ * receiver handled just before them, and their types, as in `['rejection', 'PreVote RequestVote']`.
+ */
+function describeInterruption(steps) {
+  const receiver = steps.findLast(({ event }) => event?.from === 'C').node;
+
+  // The steps before A's last election only set up the logs.
+  const electionStart = steps.findLastIndex(({ event }) => event?.type === 'ElectionTimeout');
+  const events = steps
+    .slice(electionStart)
+    .filter(({ node }) => node === receiver)
+    .map(({ event }) => event);
+
+  const requests = events.filter(({ from }) => from === 'C');
+  const previous = events[events.indexOf(requests[0]) - 1];
+  const previousName = previous.success === false ? 'rejection' : previous.type;
+  return [previousName, requests.map(({ type }) => type).join(' ')];
+}
+
+/** The interruptions of all runs, in the order of their seeds. */
+const listInterruptions = (node) =>
+  Array.from({ length: delayedVoteRequests.runs }, (_, seed) =>
+    describeInterruption(recordSteps(node, seed)),
+  );
+
+/** The round trips between A and B: the vote, rejected entries, and accepted entries. */
+const voteAndRepair = [
+  ...['RequestVote', 'RequestVoteReply'],
+  ...['AppendEntries', 'rejection'],
+  ...['AppendEntries', 'AppendEntriesReply'],
 ];
 
-test('requests for two terms arrive after each step, with and without PreVote', (t) => {
-  t.deepEqual(
-    listInterruptions(chapter.node),
-    ['ElectionTimeout', 'PreVote', 'PreVoteReply', ...fromVoteOn].map((moment) => [
-      moment,
-      'PreVote RequestVote PreVote RequestVote',
-    ]),
-  );
-  t.deepEqual(
-    listInterruptions(figure2).slice(0, 7),
-    ['ElectionTimeout', ...fromVoteOn].map((moment) => [moment, 'RequestVote RequestVote']),
-  );
+test("with PreVote, C's requests for two terms arrive after each step", (t) => {
+  const events = ['ElectionTimeout', 'PreVote', 'PreVoteReply', ...voteAndRepair];
+
+  const interruptions = listInterruptions(chapter.node);
+
+  const expected = events.map((event) => [event, 'PreVote RequestVote PreVote RequestVote']);
+  t.deepEqual(interruptions, expected);
+  t.end();
+});
+
+test("without PreVote, C's requests for two terms arrive after each step", (t) => {
+  const events = ['ElectionTimeout', ...voteAndRepair];
+
+  // This election is two steps shorter, so the last two seeds come after the repair.
+  const interruptions = listInterruptions(figure2).slice(0, events.length);
+
+  const expected = events.map((event) => [event, 'RequestVote RequestVote']);
+  t.deepEqual(interruptions, expected);
   t.end();
 });
 
 longTest(
   'a follower that grants a pre-vote while its log is being repaired departs from the dissertation',
   (t) => {
+    // This follower doesn't count an AppendEntries that it rejects as contact with the leader.
+    const { node: faulty } = preVote.find(({ name }) => name === 'conflict-is-no-contact');
     const plans = planRuns(chapter, 1).filter(({ script }) => script === delayedVoteRequests);
-    const listDepartures = (node) =>
-      computeVerdict(chapter, node, 1, { plans }).departures.map(
-        ({ check }) => check.property.name,
-      );
-    const { node } = preVote.find(({ name }) => name === 'conflict-is-no-contact');
-    t.deepEqual(listDepartures(node), ['A pre-vote says what a vote would be']);
+    function listDepartures(node) {
+      const { departures } = computeVerdict(chapter, node, 1, { plans });
+      return departures.map(({ check }) => check.property.name);
+    }
+
+    t.deepEqual(listDepartures(faulty), ['A pre-vote says what a vote would be']);
     t.deepEqual(listDepartures(chapter.node), []);
     t.end();
   },

@@ -1,4 +1,6 @@
-// The run gets a follower to discard a configuration for a snapshot, with different designs.
+// In the grader's run `discardedConfiguration`, a snapshot replaces a follower's log, which has an
+// uncommitted configuration. The run must bring that about with different correct designs of Raft,
+// and catch a follower that goes on using the configuration.
 
 import test from 'tape';
 import { listSafetyProperties } from '../../../../lib/chapter/rubric.ts';
@@ -11,55 +13,66 @@ import { hosts } from '../../../plain/family/hosts.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { chapterNamed } from '../../../support.ts';
 
-const { rubric, node: ours } = chapterNamed('11-membership');
+const { rubric, node: ourNode } = chapterNamed('11-membership');
 
-const designWith = (choices) =>
+/** A correct node with all features, and with these design choices. */
+const buildCorrectNode = (choices) =>
   nodeWith({ ...hosts['with-everything'], names: 'usual', entriesPerSnapshot: 10, ...choices });
 
-const problemOf = (node) =>
-  playTrial(discardedConfiguration, node, 0, listSafetyProperties(rubric), rubric.abilities)
-    .problem;
+/** Plays the run with all safety checks, and returns the grader's message if it fails. */
+function findProblem(node) {
+  const properties = listSafetyProperties(rubric);
+  return playTrial(discardedConfiguration, node, 0, properties, rubric.abilities).problem;
+}
 
-/** Whether some node installs a snapshot that ends before a configuration that it discards. */
+/** Whether, in the run, some node installs a snapshot that ends before its latest configuration. */
 function discardsLaterConfiguration(node) {
   const run = new Run(node, { nodes: discardedConfiguration.nodes(0) });
   let isDiscarded = false;
   run.listen(({ event, before, after }) => {
     if (event?.type !== 'InstallSnapshot') return;
-    isDiscarded ||= logOf(before).lastConfigurationIndex > logOf(after).lastIndex;
+    if (logOf(before).lastConfigurationIndex > logOf(after).lastIndex) isDiscarded = true;
   });
+
   discardedConfiguration.play(run, 0, rubric.abilities);
   return isDiscarded;
 }
 
-test('our follower discards a configuration with a higher index than the snapshot', (t) => {
-  t.ok(discardsLaterConfiguration(ours));
-  t.equal(problemOf(ours), undefined);
+test('our follower discards a configuration with a higher index than the snapshot, and passes', (t) => {
+  t.ok(discardsLaterConfiguration(ourNode));
+  t.equal(findProblem(ourNode), undefined);
   t.end();
 });
 
 test('the run adapts to how a leader compacts, sends its snapshot, and changes the members', (t) => {
-  for (const choices of [
+  const variations = [
     { entriesPerSnapshot: 40 },
     { trailingEntries: 16 },
     { charactersPerChunk: 100 },
     { changes: 'joint' },
     { changes: 'single' },
-  ]) {
-    t.ok(discardsLaterConfiguration(designWith(choices)), JSON.stringify(choices));
+  ];
+
+  for (const choices of variations) {
+    const node = buildCorrectNode(choices);
+
+    t.ok(discardsLaterConfiguration(node), JSON.stringify(choices));
   }
   t.end();
 });
 
 test('a node that never compacts passes', (t) => {
-  t.equal(problemOf(designWith({ entriesPerSnapshot: Infinity })), undefined);
+  const node = buildCorrectNode({ entriesPerSnapshot: Infinity });
+
+  t.equal(findProblem(node), undefined);
   t.end();
 });
 
-test('a follower that keeps the discarded configuration is noticed', (t) => {
+test('a follower that keeps the discarded configuration fails', (t) => {
+  // `correct` is the same node without the mistake.
   const { node, correct } = bugs.find(({ name }) => name === 'install-keeps-discarded-members');
 
-  t.equal(problemOf(correct), undefined);
-  t.match(problemOf(node), /The latest configuration is in force/);
+  t.equal(findProblem(correct), undefined);
+  t.match(findProblem(node), /The latest configuration is in force/);
   t.end();
 });

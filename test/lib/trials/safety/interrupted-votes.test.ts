@@ -1,4 +1,6 @@
-// The run exposes a voter that trusts a vote which a crash has left beside a newer term.
+// If a node writes currentTerm and votedFor separately, a crash can leave an old vote beside a new
+// term. That is harmless, unless the node trusts the saved vote, and grants it again without
+// comparing logs. The grader's script `interruptedVotes` must catch just that combination.
 
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
@@ -11,17 +13,12 @@ import { nodeWith } from '../../../plain/family/node.ts';
 
 const electionRestriction = 'Only an up-to-date candidate gets a vote';
 
-/** The first property that a node violates in any of the runs. */
+/** The name of the first safety property that a node violates in any of the script's runs. */
 function findViolation(node, features = []) {
   const { rubric } = withFeatures(features);
   for (let seed = 0; seed < interruptedVotes.runs; seed++) {
-    const { run } = playTrial(
-      interruptedVotes,
-      node,
-      seed,
-      listSafetyProperties(rubric),
-      rubric.abilities,
-    );
+    const properties = listSafetyProperties(rubric);
+    const { run } = playTrial(interruptedVotes, node, seed, properties, rubric.abilities);
     if (run.violation) return run.violation.property;
   }
   return undefined;
@@ -40,21 +37,28 @@ function trustingSavedVote(node) {
 }
 
 test('writing the term and the vote separately is unsafe only if a saved vote is trusted', (t) => {
-  t.equal(findViolation(figure2With(termThenVote)), undefined, 'two writes');
-  t.equal(findViolation(figure2With(repeatsVote)), undefined, 'a trusted vote');
-  t.equal(findViolation(figure2With(termThenVote, repeatsVote)), electionRestriction, 'both');
+  // These are edits of a correct node that has only the paper's Figure 2.
+  const writesSeparately = figure2With(termThenVote);
+  const trustsSavedVote = figure2With(repeatsVote);
+  const doesBoth = figure2With(termThenVote, repeatsVote);
+
+  t.equal(findViolation(writesSeparately), undefined, 'two writes');
+  t.equal(findViolation(trustsSavedVote), undefined, 'a trusted vote');
+  t.equal(findViolation(doesBoth), electionRestriction, 'both');
   t.end();
 });
 
-test('the mistake is also found in voters that use pre-votes, and disregard candidates', (t) => {
+test('the mistake is also found with PreVote, and if hearing a leader prevents a vote', (t) => {
   const features = ['check-quorum', 'prevote'];
+  const design = { ...designOf(1, features), writes: 'eachField', guardsLeader: true };
 
+  // `hearsUntil` is the timeout after which a node no longer counts as hearing from its leader.
   for (const hearsUntil of ['contactTimeout', 'electionTimeout']) {
-    const design = { ...designOf(1, features), writes: 'eachField', guardsLeader: true };
     const correct = nodeWith({ ...design, hearsUntil });
+    const faulty = trustingSavedVote(correct);
 
     t.equal(findViolation(correct, features), undefined, `correct, ${hearsUntil}`);
-    t.equal(findViolation(trustingSavedVote(correct), features), electionRestriction, hearsUntil);
+    t.equal(findViolation(faulty, features), electionRestriction, `faulty, ${hearsUntil}`);
   }
   t.end();
 });

@@ -1,4 +1,6 @@
-// One run of reads-after-election always elects the same leader twice.
+// In the grader's script `readsAfterElection`, a heartbeat is delayed until after an election, and
+// then clients read. It must reliably catch a reelected leader that takes a reply about a round of
+// heartbeats from its earlier term as the confirmation of a read.
 
 import test from 'tape';
 import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
@@ -6,14 +8,16 @@ import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-el
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 
-test('a read that a round of an older term confirms is caught with each of ten seeds', (t) => {
+test('a leader that confirms a read by a round of an older term is caught with ten seeds', (t) => {
   const { node } = bugs.find(({ name }) => name === 'round-of-an-older-term');
+
   for (let count = 0; count < 10; count++) {
+    // With a multiple of `runs` as its seed, the script always elects the same leader twice.
     const seed = count * readsAfterElection.runs;
-    t.ok(
-      playTrial(readsAfterElection, node, seed, [readsAreConfirmed], {}).run.violation,
-      `seed ${seed}`,
-    );
+
+    const { run } = playTrial(readsAfterElection, node, seed, [readsAreConfirmed], {});
+
+    t.ok(run.violation, `seed ${seed}`);
   }
   t.end();
 });

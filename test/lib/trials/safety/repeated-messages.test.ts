@@ -1,4 +1,6 @@
-// The run exposes a follower that mishandles an old AppendEntries once it has a snapshot.
+// The grader's run `repeatedMessages` delivers old messages again after a follower has installed a
+// snapshot. An AppendEntries with prevLogIndex 0 matches every log, but its entries don't belong
+// after the snapshot. The run must catch a follower that appends them there.
 
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
@@ -12,9 +14,10 @@ import { nodeWith } from '../../../plain/family/node.ts';
 
 const { rubric, node: ourNode } = withFeatures(['snapshots']);
 
+// `designOf` draws a correct design of Raft from a seed, and `nodeWith` builds it.
 const correctNodes = {
   'our node': ourNode,
-  'a node without rules': nodeWith(designOf(1, ['snapshots'])),
+  'a node of another design': nodeWith(designOf(1, ['snapshots'])),
   'a node that keeps entries behind its snapshot': nodeWith({
     ...designOf(2, ['snapshots']),
     trailingEntries: 3,
@@ -41,18 +44,18 @@ function appendingAfterSnapshot(node) {
 for (const [name, correct] of Object.entries(correctNodes)) {
   test(`${name} is unsafe only if it appends the first entries after its snapshot`, (t) => {
     const faulty = appendingAfterSnapshot(correct);
+    const safetyProperties = listSafetyProperties(rubric);
 
-    t.equal(
-      findViolation(correct, [...listSafetyProperties(rubric), entriesKeepTheirIndex]),
-      undefined,
-    );
-    t.ok(findViolation(faulty, listSafetyProperties(rubric)), 'the faulty node is unsafe');
+    t.equal(findViolation(correct, [...safetyProperties, entriesKeepTheirIndex]), undefined);
+    t.ok(findViolation(faulty, safetyProperties), 'the faulty node is unsafe');
     t.end();
   });
 }
 
-test('the step in which the follower appends the old entries is found', (t) => {
-  const violation = findViolation(appendingAfterSnapshot(ourNode), [entriesKeepTheirIndex]);
+test('the violation describes the step in which the follower appends the old entries', (t) => {
+  const faulty = appendingAfterSnapshot(ourNode);
+
+  const violation = findViolation(faulty, [entriesKeepTheirIndex]);
 
   // For example: "C extends its log to index 6, although that request ends at index 2"
   t.match(violation.later.says, /^[BC] extends its log to index \d+, although that request ends/);

@@ -1,4 +1,6 @@
-// The small cases are all that they claim to be, find what sampled runs miss, and give a verdict its smallest example.
+// The small cases are runs that try every situation up to some size, such as every pair of logs of
+// up to three entries. These tests check that none is missing, that they expose certain faulty
+// nodes, and that a verdict shows the smallest example.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -14,52 +16,78 @@ import figure2 from '../../../plain/figure-2.ts';
 import { commitsWhatItKeeps, guardsCommitted } from './commit-index-slips.ts';
 import { longTest } from '../../../tiers.ts';
 
-function inSmallCases(name, node) {
-  const assignment = assignmentNamed(name);
+/** Grades a node by the assignment's small cases, and by no other run. */
+function gradeBySmallCases(assignmentName, node) {
+  const assignment = assignmentNamed(assignmentName);
   const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'small');
   return assessNode(assignment, node, 1, { plans });
 }
 
-/** The different things that `see` finds in the steps of all runs. */
-function seenIn(cases, see) {
-  const seen = new Set();
+/**
+ * Plays all these cases with a correct node, and counts the distinct situations that occur.
+ * `describeStep` returns a key for the situation after a step, or undefined to skip that step.
+ */
+function countSituations(cases, describeStep) {
+  const situations = new Set();
   for (let seed = 0; seed < cases.runs; seed++) {
     const run = createTrialRun(cases, figure2, seed);
-    run.listen((step) => seen.add(see(step, run)));
+    run.listen((step) => situations.add(describeStep(step, run)));
     cases.play(run, seed, {});
   }
-  seen.delete(false);
-  return seen;
+  situations.delete(undefined);
+  return situations.size;
 }
 
-test('a leader with three entries learns of every spread of them, but for the order of its followers', (t) => {
-  const spreads = seenIn(smallCommits, (_, run) => {
+test('the cases of committing show a leader with three entries every combination of matchIndex', (t) => {
+  // Followers are interchangeable, so the values are sorted: "0,1,3".
+  function describeMatchIndexes(_, run) {
     const { log, peers, matchIndex } = run.stateOf('A');
-    return log.length === 3 && String(peers.map((peer) => matchIndex[peer]).sort());
-  });
-  t.equal(spreads.size, 4 + 10 + 20 + 35);
+    if (log.length !== 3) return undefined;
+    return String(peers.map((peer) => matchIndex[peer]).sort());
+  }
+
+  const count = countSituations(smallCommits, describeMatchIndexes);
+
+  // A follower has 0 to 3 entries. Ignoring order, n followers give (n + 3 choose 3) combinations.
+  // The clusters have 1, 2, 3, and 4 followers.
+  t.equal(count, 4 + 10 + 20 + 35);
   t.end();
 });
 
-test('a voter is asked in a new term for every pair of logs', (t) => {
-  const pairs = seenIn(smallVotes, ({ node, event, before }, run) => {
-    if (event?.type !== 'RequestVote' || node === 'C' || event.term <= before.currentTerm)
-      return false;
+test('the cases of voting show a voter every pair of short logs, in a term that is new to it', (t) => {
+  // The logs of the candidate and the voter. Only the order of terms matters, so each is replaced
+  // by its rank: [2, 2, 5] and [2] become "001 0".
+  function describeLogs({ node, event, before }, run) {
+    const isAskedInNewTerm = event?.type === 'RequestVote' && event.term > before.currentTerm;
+    // C has no entries, and only supplies a majority.
+    if (!isAskedInNewTerm || node === 'C') return undefined;
+
     const logs = [event.from, node].map((id) => run.stateOf(id).log.map(({ term }) => term));
     const terms = [...new Set(logs.flat())].sort();
     return logs.map((log) => log.map((term) => terms.indexOf(term)).join('')).join(' ');
-  });
-  // Logs of one term: 4 × 4. Of two terms, after 0, 1, or 2 shared entries, and with either log as the candidate's.
-  t.equal(pairs.size, 16 + 2 * (3 * 3 + 3 * 2 + 2 * 1));
+  }
+
+  const count = countSituations(smallVotes, describeLogs);
+
+  // With a single term, each log has 0 to 3 entries.
+  const withOneTerm = 4 * 4;
+  // With two, the logs share some entries. Then one goes on in the older term, one in the newer.
+  const sharingNone = 3 * 3; // 1 to 3 older entries, and 1 to 3 newer ones
+  const sharingOne = 3 * 2; // 0 to 2 older, and 1 or 2 newer
+  const sharingTwo = 2 * 1; // 0 or 1 older, and 1 newer
+  // Either of those two logs can be the candidate's.
+  t.equal(count, withOneTerm + 2 * (sharingNone + sharingOne + sharingTwo));
   t.end();
 });
 
-test('a leader that commits the most common matchIndex is unsafe in the milestone Replicate', (t) => {
+test('a leader that commits the most common matchIndex is found unsafe in a cluster of five', (t) => {
   const node = figure2With(
+    // The leader commits index n if that is the most common end of a log, without a majority.
     [
       'isMajority(node, copies) &&',
       'n === mostCommon([node.log.length, ...Object.values(node.matchIndex)].sort((a, b) => a - b)) &&',
     ],
+    // This only defines mostCommon, above the node.
     [
       'const figure2:',
       `const mostCommon = (ends) => {
@@ -69,49 +97,72 @@ test('a leader that commits the most common matchIndex is unsafe in the mileston
     const figure2:`,
     ],
   );
-  const { unsafe } = inSmallCases('capstone-replicate', node).verdict;
+
+  const { unsafe } = gradeBySmallCases('capstone-replicate', node).verdict;
+
   t.equal(unsafe.check.property.name, 'A committed entry is stored');
+  // With logs that end at 0, 1, 2, 3, and 3, it commits index 3, which only two of five nodes have.
   t.equal(unsafe.nodes.length, 5);
   t.end();
 });
 
-for (const [{ name, chapter, node }, property] of [
-  [guardsCommitted, /matchIndex/],
-  [commitsWhatItKeeps, /commits only what its leader has committed/],
-]) {
-  longTest(`${name} is unsafe in a small case`, (t) => {
-    t.match(inSmallCases(chapter, node).verdict.unsafe?.check.property.name ?? 'safe', property);
+const faultyFollowers = [
+  { ...guardsCommitted, brokenCheck: /matchIndex is true/ },
+  { ...commitsWhatItKeeps, brokenCheck: /commits only what its leader has committed/ },
+];
+
+for (const { name, chapter, node, brokenCheck } of faultyFollowers) {
+  longTest(`${name} is found unsafe by a small case`, (t) => {
+    const { unsafe } = gradeBySmallCases(chapter, node).verdict;
+
+    t.match(unsafe?.check.property.name ?? 'safe', brokenCheck);
     t.end();
   });
 }
 
-longTest('a follower that keeps the entry that conflicts is shown with logs of one entry', (t) => {
+longTest('a follower that keeps a conflicting entry is shown with logs of just one entry', (t) => {
   const chapter = assignmentNamed('05-conflict-backoff');
   const node = chapter.node.edited('truncate-conflict', (rule) => ({
     ...rule,
     then(me, { prevLogIndex, entries }) {
+      // Off by one: this keeps the first entry that conflicts.
       me.log = me.log.upTo(me.log.firstConflict(prevLogIndex + 1, entries));
     },
   }));
-  const { shortest, cause } = assessNode(
-    chapter,
-    node,
-    1,
-    buildSmokeTestOptions(chapter),
-  ).explained().diagnosis;
-  const run = runActs({ node, nodes: shortest.nodes }, shortest.acts);
-  t.equal(Math.max(...shortest.nodes.map((id) => logOf(run.stateOf(id)).lastIndex)), 1);
-  t.equal(cause.rule, 'truncate-conflict');
+
+  const { diagnosis } = assessNode(chapter, node, 1, buildSmokeTestOptions(chapter)).explained();
+
+  const { nodes, acts } = diagnosis.shortest;
+  const example = runActs({ node, nodes }, acts);
+  const logLengths = nodes.map((id) => logOf(example.stateOf(id)).lastIndex);
+  t.equal(Math.max(...logLengths), 1);
+  t.equal(diagnosis.cause.rule, 'truncate-conflict');
   t.end();
 });
 
-longTest('a pass counts only the cases that a node could be steered into', (t) => {
-  const covered = (node) => inSmallCases('capstone-repair', node).unexplained().at(-1).details;
+/** The details of a node's last test result, which say what the small cases have covered. */
+const describeCoverage = (node) =>
+  gradeBySmallCases('capstone-repair', node).unexplained().at(-1).details;
+
+longTest('a correct node is told that it passed every small case, which is no proof', (t) => {
+  const coverage = describeCoverage(figure2);
+
+  // "The runs include every small case of committing (…), and every small case of resending (…),
+  // and every small case of voting and repair (…). Passing them does not prove that the node is …"
   t.match(
-    covered(figure2),
+    coverage,
     /every small case of committing .* every small case of voting and repair .* does not prove/,
   );
-  const neverAlone = figure2With(['2 * count >', 'node.peers.length > 1 && 2 * count >']);
-  t.match(covered(neverAlone), /31 of the 34 small cases of committing/);
+  t.end();
+});
+
+longTest('a small case that a node never gets into is not counted as passed', (t) => {
+  // In a cluster of two, this node never sees a majority, so no leader is elected.
+  const needsTwoPeers = figure2With(['2 * count >', 'node.peers.length > 1 && 2 * count >']);
+
+  const coverage = describeCoverage(needsTwoPeers);
+
+  // Clusters of 2, 3, 4, and 5 nodes have 3 + 6 + 10 + 15 = 34 cases. It misses the first 3.
+  t.match(coverage, /31 of the 34 small cases of committing/);
   t.end();
 });

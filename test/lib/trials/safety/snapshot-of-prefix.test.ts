@@ -1,4 +1,6 @@
-// The run gets a follower to install a snapshot of a prefix of its log, with different designs.
+// In the grader's run `snapshotOfPrefix`, the follower B installs a snapshot that covers only the
+// start of its log. B must keep the later entries, and go on using a configuration among them. The
+// run must bring that about with different correct designs of Raft, and catch a faulty follower.
 
 import test from 'tape';
 import { compactLog } from '../../../../chapters/13-database/database.ts';
@@ -15,10 +17,12 @@ import { paces } from '../../../plain/family/paces.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const { rubric } = chapterNamed('11-membership');
-const bug = bugs.find(({ name }) => name === 'install-reverts-members');
 
-/** The kinds of the entries that B had before a snapshot arrived, and still has after installing it. */
-function keptBy(node, abilities = rubric.abilities) {
+/**
+ * Plays the run with all safety checks, and returns the violation if there is one. Otherwise, it
+ * lists the entries that B kept after the snapshot, each as 'command' or 'configuration'.
+ */
+function findKeptEntriesOrViolation(node, abilities = rubric.abilities) {
   const run = new Run(node, {
     nodes: snapshotOfPrefix.nodes(0),
     properties: listSafetyProperties(rubric),
@@ -26,15 +30,21 @@ function keptBy(node, abilities = rubric.abilities) {
   let kept;
   run.listen(({ event, before }) => {
     if (event?.type !== 'InstallSnapshot' || event.to !== 'B') return;
-    const [old, log] = [logOf(before), logOf(run.stateOf('B'))];
-    if (log.lastIncludedIndex > old.lastIncludedIndex && log.lastIndex === old.lastIndex)
-      kept ??= log.entriesFrom(log.lastIncludedIndex + 1);
+
+    const oldLog = logOf(before);
+    const newLog = logOf(run.stateOf('B'));
+    const hasInstalled = newLog.lastIncludedIndex > oldLog.lastIncludedIndex;
+    if (hasInstalled && newLog.lastIndex === oldLog.lastIndex) {
+      kept ??= newLog.entriesFrom(newLog.lastIncludedIndex + 1);
+    }
   });
+
   snapshotOfPrefix.play(run, 0, abilities);
   return run.violation ?? kept?.map((entry) => (entry.configuration ? 'configuration' : 'command'));
 }
 
-const designWith = (choices) =>
+/** A correct node with all features, and with these design choices. */
+const buildCorrectNode = (choices) =>
   nodeWith({
     ...paces['keeps entries behind a snapshot'],
     entriesPerSnapshot: 10,
@@ -43,25 +53,32 @@ const designWith = (choices) =>
     ...choices,
   });
 
-test('our follower keeps an entry after the snapshot, which is a configuration if members can change', (t) => {
-  t.deepEqual(keptBy(chapterNamed('10-snapshots').node, {}), ['command']);
-  t.deepEqual(keptBy(chapterNamed('11-membership').node), ['configuration']);
+test('our follower keeps a command after the snapshot, or a configuration if members can change', (t) => {
+  const noAbilities = {};
+
+  const inChapter10 = findKeptEntriesOrViolation(chapterNamed('10-snapshots').node, noAbilities);
+  const inChapter11 = findKeptEntriesOrViolation(chapterNamed('11-membership').node);
+
+  t.deepEqual(inChapter10, ['command']);
+  t.deepEqual(inChapter11, ['configuration']);
   t.end();
 });
 
-test("so does the database's follower, if it compacts early enough for the run", (t) => {
+test("the database's follower keeps a configuration, if it compacts early enough for the run", (t) => {
+  // The database's own rule waits for more entries than the run writes.
   const compactsEarly = rulesFor().refine(compactLog, {
     when: {
       'the log has enough applied entries': (me) => me.lastApplied - me.log.lastIncludedIndex >= 10,
     },
   });
   const node = replacing(chapterNamed('13-database').node, compactsEarly);
-  t.deepEqual(keptBy(node), ['configuration']);
+
+  t.deepEqual(findKeptEntriesOrViolation(node), ['configuration']);
   t.end();
 });
 
 test('the run adapts to when a leader compacts, sends, and commits', (t) => {
-  for (const choices of [
+  const variations = [
     { entriesPerSnapshot: 7 },
     { entriesPerSnapshot: 40 },
     { trailingEntries: 3 },
@@ -70,28 +87,36 @@ test('the run adapts to when a leader compacts, sends, and commits', (t) => {
     { sendsAtOnce: false, heartbeat: 'atMatchIndex' },
     { commitsAt: 'heartbeat' },
     { changes: 'joint', charactersPerChunk: 100 },
-  ])
-    t.deepEqual(keptBy(designWith(choices)), ['configuration'], JSON.stringify(choices));
+  ];
+
+  for (const choices of variations) {
+    const node = buildCorrectNode(choices);
+
+    t.deepEqual(findKeptEntriesOrViolation(node), ['configuration'], JSON.stringify(choices));
+  }
   t.end();
 });
 
 test('a node that never installs such a snapshot, or never compacts, passes', (t) => {
   for (const choices of [{ skipsKnownSnapshot: true }, { entriesPerSnapshot: Infinity }]) {
-    const node = designWith(choices);
-    const { problem } = playTrial(
-      snapshotOfPrefix,
-      node,
-      0,
-      listSafetyProperties(rubric),
-      rubric.abilities,
-    );
+    const node = buildCorrectNode(choices);
+    const properties = listSafetyProperties(rubric);
+
+    const { problem } = playTrial(snapshotOfPrefix, node, 0, properties, rubric.abilities);
+
     t.equal(problem, undefined, Object.keys(choices).join());
   }
   t.end();
 });
 
-test('a follower that goes back to the voters of the snapshot is noticed', (t) => {
-  t.deepEqual(keptBy(bug.correct), ['configuration']);
-  t.equal(keptBy(bug.node).property, 'The latest configuration is in force');
+test('a follower that goes back to the voters of the snapshot is caught', (t) => {
+  // `correct` is the same node without the mistake.
+  const { node, correct } = bugs.find(({ name }) => name === 'install-reverts-members');
+
+  const keptByCorrectNode = findKeptEntriesOrViolation(correct);
+  const violation = findKeptEntriesOrViolation(node);
+
+  t.deepEqual(keptByCorrectNode, ['configuration']);
+  t.equal(violation.property, 'The latest configuration is in force');
   t.end();
 });
