@@ -1,4 +1,5 @@
-// A file that is too large is refused with its size and the limit.
+// A user's file that is too large is refused, with a message that gives the limit.
+// The tests enlarge files with `truncateSync`, which pads them with zeros without writing those.
 
 import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -10,39 +11,64 @@ import { runCliIn } from '../apps/cli/command.ts';
 import { createEmptyFolder } from '../apps/database/folders.ts';
 import { longTest } from '../tiers.ts';
 
-test('a file may be as large as its limit, and one that never ends is refused', (t) => {
+const megabyte = 1_000_000;
+
+test('a file may be as large as the limit, but not one byte larger', (t) => {
   const file = join(createEmptyFolder(t), 'file');
-  writeFileSync(file, 'x'.repeat(1_000_000));
-  t.ok(String(readFileWithLimit(file, 1_000_000)) === 'x'.repeat(1_000_000));
-  truncateSync(file, 1_000_001);
-  t.throws(() => readFileWithLimit(file, 1_000_000), /at most 1 MB, but got 1\.1 MB$/);
-  if (process.platform !== 'win32')
-    t.throws(() => readFileWithLimit('/dev/zero', 1_000_000), /at most 1 MB, but got more$/);
+  const content = 'x'.repeat(megabyte);
+  writeFileSync(file, content);
+
+  // `t.equal` would print a megabyte if it failed.
+  t.ok(String(readFileWithLimit(file, megabyte)) === content, 'the whole file is read');
+
+  truncateSync(file, megabyte + 1);
+
+  // The size is rounded up, so that it doesn't look equal to the limit.
+  t.throws(() => readFileWithLimit(file, megabyte), /at most 1 MB, but got 1\.1 MB$/);
   t.end();
 });
 
-longTest('a command refuses a huge file in one line', (t) => {
-  for (const [command, name, says] of [
-    ['run big.jsonl', 'big.jsonl', 'at most 500 MB, but got 700 MB'],
-    ['test big.jsonl', 'big.jsonl', 'at most 500 MB, but got 700 MB'],
-    ['grade 3 --course .', 'course.json', 'at most 100 MB, but got 700 MB'],
-    ['hint 3', 'chapters/03-voting/exercise.ts', 'the limit is 100,000 characters'],
-  ]) {
-    const home = createEmptyFolder(t);
-    const exercise = join(home, 'chapters/03-voting/exercise.ts');
-    mkdirSync(dirname(exercise), { recursive: true });
-    for (const file of [exercise, join(home, name)]) writeFileSync(file, 'export {};');
-    truncateSync(join(home, name), 700_000_000);
-    const { status, stderr } = runCliIn(home, command.split(' '));
-    t.equal(status, 2, command);
-    t.match(stderr, new RegExp(`^.*${name}.*${says}.*\n$`));
+test('a device that never ends is refused once it exceeds the limit', (t) => {
+  if (process.platform !== 'win32') {
+    t.throws(() => readFileWithLimit('/dev/zero', megabyte), /at most 1 MB, but got more$/);
   }
   t.end();
 });
 
-longTest('the limit of a trace also holds after it is unpacked', (t) => {
+longTest('a command refuses a file of 700 MB with one line that names it', (t) => {
+  const exercise = 'chapters/03-voting/exercise.ts';
+  const cases = [
+    { command: 'run big.jsonl', hugeFile: 'big.jsonl', says: 'at most 500 MB, but got 700 MB' },
+    { command: 'test big.jsonl', hugeFile: 'big.jsonl', says: 'at most 500 MB, but got 700 MB' },
+    {
+      command: 'grade 3 --course .',
+      hugeFile: 'course.json',
+      says: 'at most 100 MB, but got 700 MB',
+    },
+    { command: 'hint 3', hugeFile: exercise, says: 'the limit is 100,000 characters' },
+  ];
+
+  for (const { command, hugeFile, says } of cases) {
+    const project = createEmptyFolder(t);
+    mkdirSync(dirname(join(project, exercise)), { recursive: true });
+    for (const file of [exercise, hugeFile]) writeFileSync(join(project, file), 'export {};');
+    truncateSync(join(project, hugeFile), 700 * megabyte);
+
+    const { status, stderr } = runCliIn(project, command.split(' '));
+
+    t.equal(status, 2, command);
+    // "big.jsonl: expected a file of at most 500 MB, but got 700 MB\n"
+    t.match(stderr, new RegExp(`^.*${hugeFile}.*${says}.*\n$`));
+  }
+  t.end();
+});
+
+longTest('a small gzip file is refused as a trace if it unpacks to more than 500 MB', (t) => {
+  // Gzip files can be concatenated, so it is enough to compress one megabyte.
+  const packedMegabyte = gzipSync(Buffer.alloc(megabyte));
   const file = join(createEmptyFolder(t), 'big.jsonl.gz');
-  writeFileSync(file, Buffer.concat(Array(501).fill(gzipSync(Buffer.alloc(1_000_000)))));
+  writeFileSync(file, Buffer.concat(Array(501).fill(packedMegabyte)));
+
   t.throws(() => readTrace(file), /at most 500 MB, but got more after decompressing it$/);
   t.end();
 });

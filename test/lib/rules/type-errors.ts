@@ -1,5 +1,5 @@
-// What the compiler must refuse in a chapter. `npm run lint` is the test: a line marked as an
-// error that compiles is an error itself.
+// Mistakes in a chapter's rules that the compiler must refuse. This file is never run. Its test is
+// `npm run lint`, which fails if a line that is marked as an expected error compiles.
 /* eslint-disable @typescript-eslint/no-unsafe-call -- what does not exist has no type */
 
 import type { NodeState } from '../../../lib/node/contract.ts';
@@ -7,15 +7,19 @@ import type { EventFor } from '../../../lib/rules/rule.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { nodeFromRules } from '../../../lib/rules/node.ts';
 
+/** The state and the messages of a chapter. */
 interface Earlier {
   state: NodeState & { count: number };
   messages: { Add: { amount: number } };
 }
+
+/** A later chapter, which adds a field and a message. */
 interface Later {
   state: Earlier['state'] & { limit: number };
   messages: Earlier['messages'] & { Full: object };
 }
 
+/** The fields that every rule needs, but that don't matter here. */
 const about = { name: 'a', paper: '§0', says: '' };
 const { rule } = rulesFor<Earlier>();
 const init = (id: string, peers: readonly string[]) =>
@@ -23,11 +27,14 @@ const init = (id: string, peers: readonly string[]) =>
 
 const add = rule({ ...about, on: 'Add', then() {} });
 const limited = rulesFor<Later>().refine(add, { when: { below: (me) => me.count < me.limit } });
+
+// A rule fits its own chapter and later ones.
 nodeFromRules<Earlier>({ init, rules: [add] });
 nodeFromRules<Later>({
   init: (id, peers) => ({ ...init(id, peers), limit: 5 }),
   rules: [add, limited],
 });
+
 // @ts-expect-error: a later rule does not fit an earlier chapter; its state has no limit
 nodeFromRules<Earlier>({ init, rules: [limited] });
 

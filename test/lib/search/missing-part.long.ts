@@ -1,4 +1,7 @@
-// What breaks without each part of the rules.
+// The website says what breaks if a node lacks a part, such as a rule or one of its conditions.
+// These tests replay the stored findings behind those claims. A finding is either a list of acts
+// (deliveries, timeouts, and so on) that violates a safety property, or a trial that the node
+// fails. A trial is a seeded run with a goal to reach by a deadline.
 
 import test from 'tape';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
@@ -11,50 +14,55 @@ import { runActs } from '../../../lib/search/shorten.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
 import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
 
-test('without a part, each run violates its property at the last step; with it, never', (t) => {
+test("a finding's acts violate its property without the part, and nothing with it", (t) => {
   for (const chapter of chapters) {
-    for (const finding of readKnownFindings(chapter)) {
-      if (!('acts' in finding)) continue;
+    const findings = readKnownFindings(chapter).filter((finding) => 'acts' in finding);
+
+    for (const finding of findings) {
       const { acts, violates } = finding;
       const { node, whole } = buildNodesForMissingPart(chapter, finding);
       const setting = { ...finding, properties: listPropertiesForViolation(chapter, violates) };
-      const { violation } = runActs({ ...setting, node }, acts);
+      const label = `${chapter.name}: ${partName(finding)}`;
+
+      const withoutPart = runActs({ ...setting, node }, acts);
+      const withPart = runActs({ ...setting, node: whole }, acts);
+
       t.deepEqual(
-        [violation?.property, violation?.later.step],
+        [withoutPart.violation?.property, withoutPart.violation?.later.step],
         [violates, acts.length],
-        `${chapter.name}: ${partName(finding)}`,
+        `${label}: the property is violated at the last act`,
       );
-      t.notOk(runActs({ ...setting, node: whole }, acts).violation);
+      t.notOk(withPart.violation, label);
     }
   }
   t.end();
 });
 
-// test/lib/trials/every-trial.long.ts has a node for each of the other trials, and checks that none is left out.
-test('each trial that a page names for a missing part fails without that part', (t) => {
+/** Picks one finding for each trial. It prefers a missing rule, which fails the trial sooner. */
+function pickFindingByTrial() {
   const findings = chapters.flatMap((chapter) =>
-    readKnownFindings(chapter).flatMap((finding) =>
-      'trial' in finding ? [{ ...finding, chapter }] : [],
-    ),
+    readKnownFindings(chapter)
+      .filter((finding) => 'trial' in finding)
+      .map((finding) => ({ ...finding, chapter })),
   );
-  // A missing rule shows sooner than a missing condition.
-  const byTrial = new Map(
-    findings
-      .sort((one, other) => Number('condition' in other) - Number('condition' in one))
-      .map((finding) => [finding.trial, finding]),
-  );
-  for (const [name, finding] of byTrial) {
-    const { chapter, seed, problem } = finding;
-    const trial = chapter.trials.find((each) => each.name === name);
-    if (!trial) throw new Error(`there is no trial ${name}`);
-    const found = playTrial(
-      trial,
-      buildNodesForMissingPart(chapter, finding).node,
-      seed,
-      chapter.properties,
-      chapter.rubric.abilities,
-    );
-    t.equal(found.problem, problem, `${name}: ${partName(finding)}`);
+  const ofConditions = findings.filter((finding) => 'condition' in finding);
+  const ofRules = findings.filter((finding) => !('condition' in finding));
+
+  // Of several entries with the same key, a Map keeps the last.
+  return new Map([...ofConditions, ...ofRules].map((finding) => [finding.trial, finding]));
+}
+
+// For the trials that no finding names, test/lib/trials/every-trial.long.ts has failing nodes.
+test('each trial that a finding names fails without the part, with the stored problem', (t) => {
+  for (const [trialName, finding] of pickFindingByTrial()) {
+    const { chapter, seed } = finding;
+    const trial = chapter.trials.find(({ name }) => name === trialName);
+    if (!trial) throw new Error(`there is no trial ${trialName}`);
+    const { node } = buildNodesForMissingPart(chapter, finding);
+
+    const result = playTrial(trial, node, seed, chapter.properties, chapter.rubric.abilities);
+
+    t.equal(result.problem, finding.problem, `${trialName}: ${partName(finding)}`);
   }
   t.end();
 });

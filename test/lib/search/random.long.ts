@@ -1,4 +1,5 @@
-// A random search finds mistakes, and none where there is none.
+// The random search is a fuzzer. It plays one random run for each seed, and shortens a run that
+// violates a property. A run is a list of acts, such as deliveries, timeouts, and crashes.
 
 import test from 'tape';
 import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
@@ -12,39 +13,48 @@ import type { RandomSearchOptions } from '../../../lib/search/random.ts';
 import { searchRandomly } from '../../../lib/search/random.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 
-/** Searches this many runs, or until one of them violates a property. */
-function search(problem: Omit<RandomSearchOptions, 'firstSeed'>) {
-  const running = searchRandomly({ ...problem, firstSeed: 1 });
-  let next = running.next();
-  while (!next.done) next = running.next(next.value.best !== undefined);
-  return next.value;
+/** Returns the first violating run, shortened, or undefined if all the runs pass. */
+function findViolatingRun(options: Omit<RandomSearchOptions, 'firstSeed'>) {
+  const search = searchRandomly({ ...options, firstSeed: 1 });
+  let progress = search.next();
+  while (!progress.done) {
+    const shouldStop = progress.value.best !== undefined;
+    progress = search.next(shouldStop);
+  }
+  return progress.value.best;
 }
 
-test('nodes that crash and restart with their disk violate nothing', (t) => {
+test('the search finds no violation in our own nodes, even with crashes and restarts', (t) => {
   for (const chapter of [persistence, clients, snapshots, membership]) {
     const { abilities } = chapter.rubric;
-    const { node } = chapter;
-    const { best } = search({
-      node,
-      properties: listChapterProperties(chapter),
-      runs: 5,
-      abilities,
-    });
-    t.deepEqual([abilities.restarts, best], [true, undefined], chapter.name);
+    const properties = listChapterProperties(chapter);
+
+    const found = findViolatingRun({ node: chapter.node, properties, runs: 5, abilities });
+
+    t.deepEqual(
+      [abilities.restarts, found],
+      [true, undefined],
+      `${chapter.name}: the runs may restart nodes, and none is a violation`,
+    );
   }
   t.end();
 });
 
-test('a node that throws is found, and no act of the run can be left out', (t) => {
+test('the search finds a run in which a node throws, and the run needs each of its acts', (t) => {
+  // Without this rule, a follower accepts entries that don't fit its log, and eventually throws.
   const node = persistence.node.without('check-consistency');
-  const { best } = search({ node, properties: [], runs: 25, abilities: { commands: true } });
-  if (!best) throw new Error('no violation was found');
-  const violatedBy = (acts: readonly Act[]) =>
-    runActs({ node, nodes: best.nodes, properties: [] }, acts).violation?.property;
-  t.equal(violatedBy(best.acts), nodeError);
-  const needless = best.acts.filter(
-    (act) => violatedBy(best.acts.filter((other) => other !== act)) !== undefined,
-  );
-  t.deepEqual(needless, []);
+
+  const found = findViolatingRun({ node, properties: [], runs: 25, abilities: { commands: true } });
+
+  if (!found) throw new Error('no violation was found');
+  const findViolatedProperty = (acts: readonly Act[]) =>
+    runActs({ node, nodes: found.nodes, properties: [] }, acts).violation?.property;
+  t.equal(findViolatedProperty(found.acts), nodeError);
+
+  const needlessActs = found.acts.filter((act) => {
+    const otherActs = found.acts.filter((other) => other !== act);
+    return findViolatedProperty(otherActs) !== undefined;
+  });
+  t.deepEqual(needlessActs, []);
   t.end();
 });

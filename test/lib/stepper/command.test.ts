@@ -1,4 +1,5 @@
-// What a chapter prints where there is no terminal. Mistakes on its command line are in test/apps/cli/commands.test.ts.
+// The stepper shows a chapter's scenarios (its scripted runs) in a terminal. These tests check what
+// it writes with `--print`. Mistakes on its command line are in test/apps/cli/commands.test.ts.
 
 import test from 'tape';
 import { findNearestName, parseAndRunCommand } from '../../../lib/terminal/flags.ts';
@@ -9,39 +10,57 @@ import { longTest } from '../../tiers.ts';
 
 const chapter = chapterNamed('03-voting');
 
-async function printed(...args: string[]): Promise<string> {
+/** Runs the stepper for chapter 3 with `--print` and these arguments, and returns its output. */
+async function print(...args: string[]): Promise<string> {
   const texts: string[] = [];
-  await parseAndRunCommand(
-    buildStepperCommand(chapter, (text) => void texts.push(text)),
-    ['--print', ...args],
-  );
+  const command = buildStepperCommand(chapter, (text) => void texts.push(text));
+  await parseAndRunCommand(command, ['--print', ...args]);
   return texts.join('');
 }
 
-longTest('a chapter prints its runs, a list of them, one step, or a recorded trace', async (t) => {
-  const [whole, list] = [await printed(), await printed('--list')];
+longTest('a printed chapter is plain text, and both it and --list name every run', async (t) => {
+  const wholeChapter = await print();
+  const list = await print('--list');
+
   for (const { title } of chapter.scenarios) {
-    t.ok(whole.includes(title) && list.includes(title), title);
+    t.ok(wholeChapter.includes(title) && list.includes(title), title);
   }
-  t.notOk(whole.includes('\u001b'), 'no escape sequences');
-  const step = await printed('--scenario', 'one-vote-a-term', '--step', '1');
-  t.deepEqual(step.match(/^Step \d+/gm), ['Step 1']);
+  t.notOk(wholeChapter.includes('\u001b'), 'no escape sequences');
+});
+
+longTest('--step prints only that step', async (t) => {
+  const output = await print('--scenario', 'one-vote-a-term', '--step', '1');
+
+  t.deepEqual(output.match(/^Step \d+/gm), ['Step 1']);
+});
+
+longTest("--trace with a scenario's stored recording prints the same as --scenario", async (t) => {
   const file = traceFile({ chapter: chapter.name, scenario: 'one-vote-a-term' });
-  t.equal(await printed('--trace', file), await printed('--scenario', 'one-vote-a-term'));
+
+  const fromTrace = await print('--trace', file);
+  const fromScenario = await print('--scenario', 'one-vote-a-term');
+
+  t.equal(fromTrace, fromScenario);
 });
 
-test('a printed chapter names itself and its problem once, and lists its runs before the first', async (t) => {
-  const whole = await printed();
-  const [opening, ...runs] = whole.split(/^Run \d+: /m).map((each) => each.replace(/\s+/g, ' '));
-  t.deepEqual(whole.match(/^(Chapter 3|The problem):/gm), ['Chapter 3:', 'The problem:']);
-  for (const [place, { title, name }] of chapter.scenarios.entries()) {
-    t.ok(opening.includes(`${place + 1}. ${title}`), title);
-    t.ok(runs[place].startsWith(`${title} (${name})`), name);
+test('a printed chapter opens with its name, its problem, and a list of its runs', async (t) => {
+  const output = await print();
+
+  const headings = output.match(/^(Chapter 3|The problem):/gm);
+  t.deepEqual(headings, ['Chapter 3:', 'The problem:'], 'the runs repeat neither heading');
+
+  // Each run begins with a line such as "Run 1: A clean election (clean-election)".
+  const [opening, ...runs] = output.split(/^Run \d+: /m).map((part) => part.replace(/\s+/g, ' '));
+  for (const [index, { title, name }] of chapter.scenarios.entries()) {
+    t.ok(opening.includes(`${index + 1}. ${title}`), title);
+    t.ok(runs[index].startsWith(`${title} (${name})`), name);
   }
 });
 
-test('the nearest name begins with what was typed, or is most like it', (t) => {
-  t.equal(findNearestName('one-vote', ['late-vote', 'one-vote-a-term']), 'one-vote-a-term');
-  t.equal(findNearestName('lete-vote', ['late-vote', 'one-vote-a-term']), 'late-vote');
+test('the name suggested for a typo begins with what was typed, or is most like it', (t) => {
+  const names = ['late-vote', 'one-vote-a-term'];
+
+  t.equal(findNearestName('one-vote', names), 'one-vote-a-term');
+  t.equal(findNearestName('lete-vote', names), 'late-vote');
   t.end();
 });

@@ -1,4 +1,6 @@
-// With --exercise, the stepper explains and continues a run by the student's own rules.
+// With `--exercise`, the terminal's stepper plays a chapter's scenarios (its scripted runs) with a
+// student's node. It then explains each step by the student's own rules, and uses them for the
+// reader's moves. `whyThroughout` returns the explanations (the key w) of all steps of a run.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,88 +23,134 @@ import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 import { whyThroughout } from './why.ts';
 
-async function scenesOf(t, chapter, text: string) {
+/** Plays each scenario of a chapter with an exercise, which is saved as mine.ts. */
+async function loadRunsWith(t, chapter, exerciseSource: string) {
   const file = join(createEmptyFolder(t), 'mine.ts');
-  writeFileSync(file, text);
+  writeFileSync(file, exerciseSource);
   const { record, exercise } = await loadOpeningFromFile(chapter, file);
-  return chapter.scenarios.map((each) =>
-    hideExerciseSpoilers(buildLoadedRun(chapter, record(each)), exercise),
+  return chapter.scenarios.map((scenario) =>
+    hideExerciseSpoilers(buildLoadedRun(chapter, record(scenario)), exercise),
   );
 }
 
 const voting = chapterNamed('03-voting');
-const votingWith = (t, ours: string, own: string) =>
-  scenesOf(t, voting, readMergedSolution(voting).replace(ours, own));
+
+/** The statement with which the solution's rule grant-vote records a vote. */
+const recordVote = 'me.votedFor = request.from';
+
+/** This statement throws, because the state has no field `votes`. */
+const throwingStatement = 'me.votes.push(1)';
+
+/** Returns the first run of chapter 3, with a solution in which `from` is replaced by `to`. */
+async function loadEditedVotingRun(t, from: string, to: string) {
+  const [firstRun] = await loadRunsWith(t, voting, readMergedSolution(voting).replace(from, to));
+  return firstRun;
+}
+
+/** Takes over a run at its start: B times out, and then asks C for its vote. */
+function letBAskC(loaded) {
+  const afterTimeout = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('expire B');
+  return (afterTimeout.turnAt(1) as PlayerTurn).make('talk B C').loaded;
+}
 
 test("moves run the student's node, and w shows its code and results", async (t) => {
-  const [loaded] = await votingWith(t, 'me.votedFor === null || ', '');
-  let interactive = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('expire B');
-  interactive = (interactive.turnAt(1) as PlayerTurn).make('talk B C');
-  t.equal(interactive.loaded.momentsByStep.at(-1).world.states.B.role, 'candidate');
-  const text = whyThroughout(interactive.loaded);
-  t.match(text, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
-  t.match(text, /chapters\/02-terms\/terms.ts:\d+/);
-  t.doesNotMatch(text, /voting\.ts|not found/);
+  // Without this half of the condition, a node that has not voted yet refuses every candidate.
+  const loaded = await loadEditedVotingRun(t, 'me.votedFor === null || ', '');
+
+  const moved = letBAskC(loaded);
+
+  t.equal(moved.momentsByStep.at(-1).world.states.B.role, 'candidate', 'B has not won');
+
+  const why = whyThroughout(moved);
+  // "mine.ts:86 ✗ 86 'has not voted for another candidate this term': (me, request) =>
+  // 87 me.votedFor === request.from └ false: votedFor is none, RequestVote.from is B"
+  t.match(why, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
+  // Code that the exercise inherits is shown from its own file: "chapters/02-terms/terms.ts:64".
+  t.match(why, /chapters\/02-terms\/terms.ts:\d+/);
+  t.doesNotMatch(why, /voting\.ts|not found/, 'no code is from our solution, or missing');
 });
 
-test('each step shows what it printed, also after moves, and before an error', async (t) => {
-  const vote = 'me.votedFor = request.from';
+test('a step shows what its rule printed, also after a move, and if the rule throws', async (t) => {
   const log = "console.log('votes for', request.from, 'in', me.currentTerm)";
-  const printsOn = (loaded) =>
-    loaded.stops
-      .flatMap((moment) => drawStepPage(loaded, moment, [], 80, 20).map(stripStyles))
-      .filter((line) => line.includes('printed'));
-  for (const next of [vote, 'me.votes.push(1)']) {
-    const [loaded] = await votingWith(t, vote, `${log}; ${next}`);
+
+  for (const nextStatement of [recordVote, throwingStatement]) {
+    const loaded = await loadEditedVotingRun(t, recordVote, `${log}; ${nextStatement}`);
+
+    // "Printed    C: votes for A in 1"
     t.match(formatRunAsText(loaded), /Printed +\w: votes for \w in 1/);
-    const interactive = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('expire B');
-    const moved = (interactive.turnAt(1) as PlayerTurn).make('talk B C').loaded;
-    t.deepEqual(printsOn(moved), ['  printed by C: votes for B in 1']);
+
+    const moved = letBAskC(loaded);
+
+    const printedLines = moved.stops
+      .flatMap((stop) => drawStepPage(moved, stop, [], 80, 20).map(stripStyles))
+      .filter((line) => line.includes('printed'));
+    t.deepEqual(printedLines, ['  printed by C: votes for B in 1']);
   }
 });
 
-test('a rule that throws is shown with its error', async (t) => {
-  const [loaded] = await votingWith(t, 'me.votedFor = request.from', 'me.votes.push(1)');
+test('w shows a rule that throws with its error and its code', async (t) => {
+  const loaded = await loadEditedVotingRun(t, recordVote, throwingStatement);
+
+  // "grant-vote stopped with an error: cannot read property 'push' of undefined", and in the
+  // code below, "92 me.votes.push(1);"
   t.match(whyThroughout(loaded), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
 });
 
-test("an error names the exercise's file and line", async (t) => {
-  const vote = 'me.votedFor = request.from';
-  const line = readMergedSolution(voting).split(vote)[0].split('\n').length;
-  const [{ trace }] = await votingWith(t, vote, "throw new Error('boom')");
+test("the outcome of a run names the exercise's file and line that threw", async (t) => {
+  const line = readMergedSolution(voting).split(recordVote)[0].split('\n').length;
+
+  const { trace } = await loadEditedVotingRun(t, recordVote, "throw new Error('boom')");
+
+  // "It throws at step 3: boom (mine.ts:92)."
   t.match(trace.header.outcome.says, new RegExp(`throws at step 3: boom \\(.*mine.ts:${line}\\)`));
 });
 
-test('a correct exercise differs in no run, even where the lesson plays a variant', async (t) => {
+test("a correct node is never said to differ, even in a variant's scenario", async (t) => {
   const chapter = chapterNamed('05-conflict-backoff');
-  const headers = (await scenesOf(t, chapter, generateExerciseSource(chapter))).map(
-    ({ trace }) => trace.header,
-  );
+
+  // In an untouched exercise, our own rules stand in for the missing ones.
+  const runs = await loadRunsWith(t, chapter, generateExerciseSource(chapter));
+
+  const headers = runs.map(({ trace }) => trace.header);
   t.same(
     headers.map(({ about }) => about),
     chapter.scenarios.map(({ about }) => about),
+    'each run keeps the description of its scenario',
   );
-  t.match(
-    headers.find(({ scenario }) => scenario === 'figure-7-one-by-one').outcome.says,
-    /46 of the 72/,
-  );
+
+  // This scenario was recorded with a variant whose leader goes back by only one index after each
+  // rejection. The exercise's leader skips whole terms, so it needs fewer steps.
+  const oneByOne = headers.find(({ scenario }) => scenario === 'figure-7-one-by-one');
+  t.match(oneByOne.outcome.says, /Your node took 46 of the 72 steps/);
 });
 
-test('rules that stand in for todos give nothing away, not even from a file', async (t) => {
+test("an untouched exercise doesn't reveal the solution, nor does its saved run", async (t) => {
   const chapter = chapterNamed('07-prevote');
-  const scenes = await scenesOf(t, chapter, generateExerciseSource(chapter));
-  const texts = scenes.map(whyThroughout);
-  const secret =
+  // The name, the narration, and the code of a condition that the student has to find, and more
+  // code of the solution. "not found" would mean that the stepper has looked for a hidden rule.
+  const spoiler =
     /does not hear from a leader|it has recently heard|!me\.hearsLeader|request\.nextTerm|not found/;
-  t.notOk(secret.test(texts.join()));
-  const refused = texts.findIndex((text) => /Our version runs for now.*yours to find/.test(text));
-  const trace = join(createEmptyFolder(t), 'mine.trace.jsonl');
-  writeTrace(scenes[refused].recorded, trace);
-  let printed = '';
-  await openStepper(
-    chapter,
-    { trace, print: true },
-    { write: (text) => (printed += text.replace(/\s+/g, ' ')) },
+
+  // Our own rules stand in for the missing ones.
+  const runs = await loadRunsWith(t, chapter, generateExerciseSource(chapter));
+
+  const explanations = runs.map(whyThroughout);
+  t.notOk(spoiler.test(explanations.join()));
+
+  // Save a run in which a hidden condition stops one of our rules, and print it from the file. The
+  // stepper calls such a condition "a condition that is yours to find".
+  const index = explanations.findIndex((why) =>
+    /Our version runs for now.*yours to find/.test(why),
   );
-  t.same([printed.includes('yours to find'), secret.test(printed)], [true, false]);
+  const trace = join(createEmptyFolder(t), 'mine.trace.jsonl');
+  writeTrace(runs[index].recorded, trace);
+  let printed = '';
+  const write = (text) => (printed += text.replace(/\s+/g, ' '));
+  await openStepper(chapter, { trace, print: true }, { write });
+
+  t.same(
+    [printed.includes('yours to find'), spoiler.test(printed)],
+    [true, false],
+    'the printed run has the placeholder, and no spoiler',
+  );
 });

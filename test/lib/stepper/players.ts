@@ -1,4 +1,5 @@
-// A reader at a screen of 80×24, and a chapter with challenges that do not change when those of the book do.
+// Helpers that press keys in the terminal's stepper, on a screen of 80 by 24. There is also a
+// chapter with challenges (puzzles for the reader) that don't change when the book's do.
 
 import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { Challenge } from '../../../lib/chapter/challenge.ts';
@@ -12,6 +13,7 @@ import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { stripStyles } from '../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../support.ts';
 
+/** The nodes may vote twice in a term, so B can elect both A and C. */
 export const twice: Challenge = {
   name: 'twice',
   title: 'Elect two leaders',
@@ -29,31 +31,45 @@ export const twice: Challenge = {
   lesson: 'A node has one vote in a term.',
 };
 
+/** Chapter 3, with two copies of `twice` in place of its own challenges. */
 export const chapter = {
   ...chapterNamed('03-voting'),
   challenges: [twice, { ...twice, name: 'again', title: 'Do it again' }],
 };
 
+/** How far PageDown scrolls in a terminal of 24 rows. */
+const pageLines = 19;
+
+/** Opens a single recorded run, and returns the controls of `playerOf`. */
 export function readerOf(loaded: LoadedRun) {
   const runs = { count: 1, at: () => makeRunInteractive(loaded) };
   return playerOf({ runs, session: createStepperSession(runs, createStepperView()) });
 }
 
-/** Each function returns what the screen shows afterward, without line breaks. */
+/**
+ * Returns controls for a session. `press` and `move` both return the screen afterward, with each
+ * run of whitespace as one space. So `press()` only reads the screen.
+ */
 export function playerOf({
   runs,
-  session: first,
+  session: firstSession,
 }: {
   runs: InteractiveRuns;
   session: StepperSession;
 }) {
-  let session = first;
-  const screen = () => drawSessionScreen(session, runs, { columns: 80, rows: 24 });
-  const press = (...keys: string[]) => {
-    for (const key of keys) session = pressInSession(session, key, runs, screen().maxScroll, 19);
-    return screen().lines.map(stripStyles).join(' ').replace(/\s+/g, ' ');
-  };
+  let session = firstSession;
+  const drawScreen = () => drawSessionScreen(session, runs, { columns: 80, rows: 24 });
+
+  function press(...keys: string[]) {
+    for (const key of keys) {
+      session = pressInSession(session, key, runs, drawScreen().maxScroll, pageLines);
+    }
+    return drawScreen().lines.map(stripStyles).join(' ').replace(/\s+/g, ' ');
+  }
+
+  /** For each move, opens the menu, types the move's name, and presses Enter. */
   const move = (...names: readonly string[]) =>
     press(...names.flatMap((name) => ['m', ...name.split(''), 'return']));
+
   return { press, move, session: () => session };
 }

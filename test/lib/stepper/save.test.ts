@@ -1,4 +1,5 @@
-// What the stepper saves can be read again, and replays.
+// In the stepper, the key x saves the run in view, with the reader's moves, as a trace file in the
+// current folder. That file must replay. A challenge is a puzzle that the reader solves by moves.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,42 +16,68 @@ import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { runNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
-longTest('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
-  const home = process.cwd();
-  t.teardown(() => process.chdir(home));
+/** Works in an empty folder until the test ends. */
+function enterEmptyFolder(t) {
+  const previous = process.cwd();
+  t.teardown(() => process.chdir(previous));
   process.chdir(createEmptyFolder(t));
+}
+
+longTest('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
+  enterEmptyFolder(t);
   const { chapter, trace } = runNamed('07-prevote', 'outvoted');
   const runs = {
     count: 1,
     at: () => makeRunInteractive(buildLoadedRun(chapter, trace)),
     save: saveRun,
   };
-  const keys = ['m', ...'crash b', 'return', 'x', 'x'];
-  const { view } = keys.reduce(
-    (now, key) => pressInSession(now, key, runs, 0),
-    createStepperSession(runs, createStepperView()),
-  );
-  t.match(view.notice, /test my-run-2.trace.jsonl$/);
-  const saved = readTrace('my-run.trace.jsonl');
-  t.deepEqual(saved.steps.at(-1).act, { type: 'crash', node: 'B' });
-  t.deepEqual([replay(saved).ok, saved.header.story], [true, undefined]);
+  let session = createStepperSession(runs, createStepperView());
 
-  for (const each of chapters)
-    for (const { name, solution } of each.challenges ?? []) {
-      const said = saveRun(
-        openChallenge(each, name, solution.slice(0, 2).join(', ')).session.interactive,
-      );
-      t.equal(replay(readTrace(said.split(' ').at(-1))).mismatch, undefined, name);
-    }
+  // Type a move into the menu (m), and then save twice.
+  for (const key of ['m', ...'crash b', 'return', 'x', 'x']) {
+    session = pressInSession(session, key, runs, 0);
+  }
+
+  // "Saved. Replay it: npx raft-notebook test my-run-2.trace.jsonl"
+  t.match(session.view.notice, /test my-run-2.trace.jsonl$/);
+
+  const firstSaved = readTrace('my-run.trace.jsonl');
+  t.deepEqual(firstSaved.steps.at(-1).act, { type: 'crash', node: 'B' });
+  t.deepEqual(
+    [replay(firstSaved).ok, firstSaved.header.story],
+    [true, undefined],
+    "the run replays, and no longer has the scenario's story",
+  );
 });
 
-test('the story of a saved challenge tells its outcome once', async (t) => {
+longTest('every challenge can be saved after two moves, and the file replays', async (t) => {
+  enterEmptyFolder(t);
+
+  for (const chapter of chapters) {
+    for (const { name, solution } of chapter.challenges ?? []) {
+      const { session } = openChallenge(chapter, name, solution.slice(0, 2).join(', '));
+
+      const notice = saveRun(session.interactive);
+
+      // The notice ends with the name of the file.
+      const file = notice.split(' ').at(-1);
+      t.equal(replay(readTrace(file)).mismatch, undefined, name);
+    }
+  }
+});
+
+test('the Markdown page of a saved challenge tells its outcome once, won or not', async (t) => {
   const chapter = chapters.find(({ challenges }) => challenges?.length);
   const [{ name, solution }] = chapter.challenges;
   const file = join(createEmptyFolder(t), 'story.md');
+
   for (const moves of [solution.slice(0, 1), solution]) {
     const { interactive } = openChallenge(chapter, name, moves.join(', ')).session;
+
     writeWalkthrough(addChallengeStory(interactive).recorded, file);
-    t.equal(readFileSync(file, 'utf8').match(/The challenge is/g).length, 1);
+
+    // Either outcome is a sentence that starts with these words.
+    const outcomes = readFileSync(file, 'utf8').match(/The challenge is/g);
+    t.equal(outcomes.length, 1);
   }
 });

@@ -1,4 +1,5 @@
-// Runs as the stepper shows them, with their screens as plain text.
+// Helpers that load a scenario (a chapter's scripted run) into the terminal's stepper, and return
+// its screens as plain text.
 
 import type { StepperView } from '../../../lib/stepper/keys.ts';
 import { createStepperView } from '../../../lib/stepper/keys.ts';
@@ -8,23 +9,26 @@ import { drawStepperScreen } from '../../../lib/stepper/screen.ts';
 import { stripStyles } from '../../../lib/terminal/text.ts';
 import { runNamed } from '../../support.ts';
 
-/** The scene of a scenario: `03-voting`, `one-vote-a-term`. */
+/** Loads a scenario, as in `sceneNamed('03-voting', 'one-vote-a-term')`. */
 export function sceneNamed(chapterName: string, scenario: string): LoadedRun {
   const { chapter, trace } = runNamed(chapterName, scenario);
   return buildLoadedRun(chapter, trace);
 }
 
-/** What a screen of 80 columns shows after a step, without line breaks. */
+/**
+ * Returns the screen of 80 columns after a step, with each run of whitespace as one space. `view`
+ * can choose another panel, or override the position. The run is shown as the first of two.
+ */
 export function screenAt(
   loaded: LoadedRun,
   step: number,
   view: Partial<StepperView> = {},
   rows = 24,
 ): string {
-  const moment = findStopOfStep(loaded.stops, step);
-  const { lines } = drawStepperScreen(loaded, { ...createStepperView(0, moment), ...view }, 2, {
-    columns: 80,
-    rows,
-  });
+  const stopPosition = findStopOfStep(loaded.stops, step);
+  const fullView = { ...createStepperView(0, stopPosition), ...view };
+  const runCount = 2;
+
+  const { lines } = drawStepperScreen(loaded, fullView, runCount, { columns: 80, rows });
   return lines.map(stripStyles).join(' ').replace(/\s+/g, ' ');
 }

@@ -1,4 +1,5 @@
-// A page that a user writes, and then hands in to somebody at another computer.
+// `run --out page.md` turns a trace (a recorded run) into a Markdown page with pictures. A user may
+// hand in the page's folder to somebody at another computer, so it must depend on nothing outside.
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,44 +11,56 @@ import { runCliIn } from '../../../apps/cli/short-gradings.ts';
 import { createEmptyFolder } from '../../../apps/database/folders.ts';
 import { forgetfulVoterSource } from '../../../grading-guide.ts';
 
-/** Writes the page of a trace, moves its folder, follows each link, and returns the text. */
-function handedIn(t, cwd: string, trace: string): string {
-  t.equal(runCliIn(cwd, ['run', trace, '--out', 'report/my-run.md']).status, 0);
+/**
+ * Writes the page of a trace, and copies its folder elsewhere. Asserts that each link works in the
+ * copy, and that the page has no path of this computer. Returns the page's Markdown.
+ */
+function writeAndCheckPage(t, cwd: string, trace: string): string {
+  const { status } = runCliIn(cwd, ['run', trace, '--out', 'report/my-run.md']);
+  t.equal(status, 0);
+
   const copy = createEmptyFolder(t);
   cpSync(join(cwd, 'report'), copy, { recursive: true });
-  const text = readFileSync(join(copy, 'my-run.md'), 'utf8');
-  const html = createMarkdownParser().render(text);
+  const markdown = readFileSync(join(copy, 'my-run.md'), 'utf8');
+  const html = createMarkdownParser().render(markdown);
+
+  // The targets of links and images, such as ` href="#term"` and ` src="my-run.svg"`.
   const links = [...html.matchAll(/ (?:href|src)="([^"]+)"/g)].map(([, link]) => link);
-  const lands = (link: string) =>
-    link.startsWith('#')
-      ? html.includes(` id="${link.slice(1)}"`)
-      : link.startsWith('https://') || (!link.includes('/') && existsSync(join(copy, link)));
-  t.ok(links.includes('#term') && links.includes('my-run.svg'));
-  t.deepEqual(
-    links.filter((link) => !lands(link)),
-    [],
-  );
-  t.deepEqual(
-    [packageRoot, cwd].filter((folder) => text.includes(folder)),
-    [],
-  );
-  return text;
+  t.ok(links.includes('#term') && links.includes('my-run.svg'), 'there are links to check');
+
+  function worksInCopy(link: string): boolean {
+    if (link.startsWith('#')) return html.includes(` id="${link.slice(1)}"`);
+    if (link.startsWith('https://')) return true;
+    return !link.includes('/') && existsSync(join(copy, link));
+  }
+  const brokenLinks = links.filter((link) => !worksInCopy(link));
+  t.deepEqual(brokenLinks, []);
+
+  const localPaths = [packageRoot, cwd].filter((folder) => markdown.includes(folder));
+  t.deepEqual(localPaths, []);
+
+  return markdown;
 }
 
-test('the links of a page work in a copy of its folder', (t) => {
+test("the page of a chapter's run has links that work in a copy of its folder", (t) => {
   const cwd = createEmptyFolder(t);
   runCliIn(cwd, ['run', '3', '--out', 'my-run.trace.jsonl']);
-  handedIn(t, cwd, 'my-run.trace.jsonl');
+
+  writeAndCheckPage(t, cwd, 'my-run.trace.jsonl');
   t.end();
 });
 
-test('so do those of a run that fails a grade in a project, and it opens with what is at stake', (t) => {
+test('the page of a run that fails a grading has working links, and opens with the harm', (t) => {
   const folder = createEmptyFolder(t);
   runCliIn(folder, ['init', 'mine']);
-  const cwd = join(folder, 'mine');
-  writeFileSync(join(cwd, 'ada.ts'), forgetfulVoterSource);
-  runCliIn(cwd, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--runs', 'runs']);
-  const text = handedIn(t, cwd, 'runs/03-voting/safety.trace.jsonl');
-  t.match(text, /^# .*\n\nTwo nodes can lead the same /);
+  const project = join(folder, 'mine');
+  // This node doesn't record its vote, so it can vote twice in a term.
+  writeFileSync(join(project, 'ada.ts'), forgetfulVoterSource);
+  runCliIn(project, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--runs', 'runs']);
+
+  const page = writeAndCheckPage(t, project, 'runs/03-voting/safety.trace.jsonl');
+
+  // "# Failed: Is safe, whatever the network does\n\nTwo nodes can lead the same [term](#term)."
+  t.match(page, /^# .*\n\nTwo nodes can lead the same /);
   t.end();
 });
