@@ -1,41 +1,59 @@
-// A file gives the same lines, wherever its chunks end.
+// `readLineBatches` splits a file into lines while its bytes arrive in chunks. The lines must be
+// the same wherever the chunks end, even in the middle of a character or of a line ending.
 
 import test from 'tape';
 import { readLineBatches } from '../../lib/lines.ts';
 import { longTest } from '../tiers.ts';
 
-async function read(bytes: Uint8Array, size: number): Promise<string[]> {
+async function readLines(bytes, { chunkSize }) {
   async function* chunks() {
-    for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+    for (let at = 0; at < bytes.length; at += chunkSize) yield bytes.subarray(at, at + chunkSize);
   }
-  const lines: string[] = [];
-  for await (const some of readLineBatches(chunks())) lines.push(...some);
+
+  const lines = [];
+  for await (const batch of readLineBatches(chunks())) lines.push(...batch);
   return lines;
 }
 
 test('every line ending and encoding gives the same lines in chunks of any size', async (t) => {
   const lines = ['a', 'ü€', 'last'];
-  for (const ending of ['\n', '\r\n', '\r', '\r\r\n'])
+  const byteOrderMark = '\ufeff';
+  const chunkSizes = [1, 2, 3, 5, 100];
+
+  // In text mode, Windows turns \r\n into \r\r\n.
+  for (const ending of ['\n', '\r\n', '\r', '\r\r\n']) {
     for (const encoding of ['utf8', 'utf16le'] as const) {
-      const bytes = Buffer.from(
-        `\ufeff${lines.join(ending)}${ending === '\r' ? '' : ending}`,
-        encoding,
+      // With \r, this also covers a last line that has no ending.
+      const lastEnding = ending === '\r' ? '' : ending;
+      const bytes = Buffer.from(byteOrderMark + lines.join(ending) + lastEnding, encoding);
+
+      const results = await Promise.all(
+        chunkSizes.map((chunkSize) => readLines(bytes, { chunkSize })),
       );
-      const sizes = [1, 2, 3, 5, 100];
-      t.deepEqual(
-        await Promise.all(sizes.map((size) => read(bytes, size))),
-        sizes.map(() => lines),
-        `${JSON.stringify(ending)} in ${encoding}`,
-      );
+
+      const expected = chunkSizes.map(() => lines);
+      t.deepEqual(results, expected, `${JSON.stringify(ending)} in ${encoding}`);
     }
-  t.deepEqual(await read(Buffer.from('a\r\rb\r'), 1), ['a', '', 'b']);
-  t.deepEqual(await read(Buffer.from('a'), 1), ['a']);
+  }
 });
 
-longTest('a line of many megabytes is read whole', async (t) => {
-  const lines = await read(Buffer.from(`${'x'.repeat(40e6)}\nb`), 1 << 16);
-  t.deepEqual(
-    lines.map(({ length }) => length),
-    [40e6, 1],
-  );
+test('two CRs without an LF enclose an empty line, and a final CR adds none', async (t) => {
+  const lines = await readLines(Buffer.from('a\r\rb\r'), { chunkSize: 1 });
+
+  t.deepEqual(lines, ['a', '', 'b']);
+});
+
+test('a file of one byte is read, although it is too short to show its encoding', async (t) => {
+  const lines = await readLines(Buffer.from('a'), { chunkSize: 1 });
+
+  t.deepEqual(lines, ['a']);
+});
+
+longTest('a line of 40 megabytes is read whole', async (t) => {
+  const bytes = Buffer.from(`${'x'.repeat(40e6)}\nb`);
+
+  const lines = await readLines(bytes, { chunkSize: 64 * 1024 });
+
+  const lengths = lines.map(({ length }) => length);
+  t.deepEqual(lengths, [40e6, 1]);
 });

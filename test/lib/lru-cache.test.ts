@@ -3,15 +3,15 @@
 import test from 'tape';
 import { LruCache } from '../../lib/lru-cache.ts';
 
-test('reading a value keeps it in a full cache', (t) => {
-  const recent = new LruCache(2);
-  recent.set('a', 1);
-  recent.set('b', 2);
-  recent.get('a');
-  recent.set('c', 3);
-  t.deepEqual(
-    ['a', 'b', 'c'].map((key) => recent.get(key)),
-    [1, undefined, 3],
-  );
+test('a full cache keeps an old value that was just read, and forgets the other', (t) => {
+  const cache = new LruCache(2);
+  cache.set('a', 1);
+  cache.set('b', 2);
+
+  cache.get('a');
+  cache.set('c', 3);
+
+  const values = ['a', 'b', 'c'].map((key) => cache.get(key));
+  t.deepEqual(values, [1, undefined, 3]);
   t.end();
 });

@@ -1,4 +1,7 @@
-// A course adds its own tests in a few lines, and they count like the others.
+// A suite is a course's own tape tests of a student's node. `runSuite` runs one for points, and
+// returns a result for each test. `tapOf` runs one without points, and returns its TAP output.
+// A check is a property that the grader watches, such as "Terms never decrease". It is undecided if
+// a run ends early, because the node violates another check.
 
 import test from 'tape';
 import { underTest } from '../../../apps/api/suite.ts';
@@ -10,22 +13,31 @@ import { generousNode, tapOf } from './tape/tap-of.ts';
 
 const voting = chapterNamed('03-voting');
 
-const suite: Suite = (check, start) => {
-  check('Elects one of five', (t) => {
-    const run = start('A', 'B', 'C', 'D', 'E');
-    run.runFor(2000);
-    const leaders = run.cluster.nodes.filter((id) => run.stateOf(id).role === 'leader');
-    t.equal(leaders.length, 1, 'one node leads');
-    t.equal(run.violation, undefined, 'no property is violated');
-  });
-  check('Is impossible', (t) => t.ok(false, 'this cannot pass'));
-  check('Throws', () => {
-    throw new Error('no such thing');
-  });
-};
+const seed = 1;
 
-test("each test of a course's own suite has a result", async (t) => {
-  const results = await runSuite(voting, suite, voting.node, 1);
+/** Our solution, but it votes for every candidate. `generousNode` is the same as source text. */
+const votesForEveryone = voting.node.without(
+  'grant-vote',
+  'has not voted for another candidate this term',
+);
+
+test("each test of a course's suite gets a result with an ID, a status, and a reason", async (t) => {
+  const suite: Suite = (addTest, start) => {
+    addTest('Elects one of five', (inner) => {
+      const run = start('A', 'B', 'C', 'D', 'E');
+      run.runFor(2000);
+      const leaders = run.cluster.nodes.filter((id) => run.stateOf(id).role === 'leader');
+      inner.equal(leaders.length, 1, 'one node leads');
+      inner.equal(run.violation, undefined, 'no property is violated');
+    });
+    addTest('Is impossible', (inner) => inner.ok(false, 'this cannot pass'));
+    addTest('Throws', () => {
+      throw new Error('no such thing');
+    });
+  };
+
+  const results = await runSuite(voting, suite, voting.node, seed);
+
   t.deepEqual(
     results.map(({ id, status, verdict }) => [id, status, verdict]),
     [
@@ -36,61 +48,74 @@ test("each test of a course's own suite has a result", async (t) => {
   );
 });
 
-test('a test is over when it returns, unless it plans or ends by itself', async (t) => {
+test('a test is over when it returns, unless its source shows that it calls `end`', async (t) => {
   const range = { end: 1 };
-  const later = (value, use) => void setImmediate(use, value);
-  const own: Suite = (check) => {
-    check('a field', (inner) => inner.equal(range.end, 1));
-    check('a string', (inner) => inner.pass('needs no t.end()'));
-    check('later', (inner) => later(1, () => inner.end('late')));
-    check('taken apart', ({ end }) => later('late', end));
-    check('handed on', (inner) => later(inner, (same) => same.end('late')));
+  const callLater = (value, use) => void setImmediate(use, value);
+  const suite: Suite = (addTest) => {
+    // These two only mention `end`. If the grader waited for a call, they would never finish.
+    addTest('a field', (inner) => inner.equal(range.end, 1));
+    addTest('a string', (inner) => inner.pass('needs no t.end()'));
+    // These three end with the error 'late', which the grader sees only if it waits.
+    addTest('later', (inner) => callLater(1, () => inner.end('late')));
+    addTest('taken apart', ({ end }) => callLater('late', end));
+    addTest('handed on', (inner) => callLater(inner, (same) => same.end('late')));
   };
-  const results = await runSuite(voting, own, voting.node, 1);
-  t.deepEqual(
-    results.map(({ verdict }) => verdict),
-    ['passed', 'passed', 'late', 'late', 'late'],
-  );
+
+  const results = await runSuite(voting, suite, voting.node, seed);
+
+  const verdicts = results.map(({ verdict }) => verdict);
+  t.deepEqual(verdicts, ['passed', 'passed', 'late', 'late', 'late']);
 });
 
-const generous = voting.node.without('grant-vote', 'has not voted for another candidate this term');
-
-longTest('where tests are worth points, a violation gets its cause', async (t) => {
-  const own: Suite = (check, start) =>
-    check('Two candidates', () => {
+longTest('if the run of a test violates a check, the result names the faulty rule', async (t) => {
+  const suite: Suite = (addTest, start) =>
+    addTest('Two candidates', () => {
       const run = start();
       for (const id of ['A', 'B']) run.timeout(id);
       run.settle();
     });
-  const [violated] = await runSuite(voting, own, generous, 1);
-  t.match(violated.details, /The cause is in grant-vote/);
-});
 
-const aboutTerms: Suite = (check) => {
-  const { keeps, broken } = underTest(3);
-  const terms = 'Terms never decrease';
-  check('keeps', (t) => keeps(t, terms));
-  check('broken', (t) => t.equal(broken(terms), undefined));
-  check("the teacher's skip", (t) => t.skip('not this year'));
-};
+  const [result] = await runSuite(voting, suite, votesForEveryone, seed);
+
+  t.match(result.details, /The cause is in grant-vote/);
+});
 
 longTest('an undecided check earns no points, and says what to repair first', async (t) => {
-  const [kept, unbroken, skipped] = await runSuite(voting, aboutTerms, generous, 1);
-  t.deepEqual([kept.status, unbroken.status, skipped.status], ['failed', 'failed', 'passed']);
-  for (const says of [kept.verdict, unbroken.details])
-    t.match(
-      says,
-      /could not be completed.*Fix this problem first: .*"A vote counts for one candidate"/,
-    );
-});
+  // `keeps` asserts that a check holds, and `broken` returns its violation, if there is one.
+  const suite: Suite = (addTest) => {
+    const { keeps, broken } = underTest(3);
+    const check = 'Terms never decrease';
+    addTest('keeps', (inner) => keeps(inner, check));
+    addTest('broken', (inner) => inner.equal(broken(check), undefined));
+    addTest("the teacher's skip", (inner) => inner.skip('not this year'));
+  };
 
-longTest('in the TAP of a suite, an undecided check is skipped, and fails nothing', async (t) => {
-  const tap = tapOf(
-    generousNode,
-    `test('keeps', (t) => keeps(t, 'Terms never decrease'));
-    test('broken', (t) => t.equal(broken('Terms never decrease'), undefined));`,
+  const [withKeeps, withBroken, withSkip] = await runSuite(voting, suite, votesForEveryone, seed);
+
+  t.deepEqual(
+    [withKeeps.status, withBroken.status, withSkip.status],
+    ['failed', 'failed', 'passed'],
+    "both ways to ask about the check fail, but a teacher's own skip passes",
   );
-
-  t.match(tap, /^ok 1 "Terms never decrease" is undecided # SKIP/m);
-  t.match(tap, /^ok 2 [^]*^# ok$/m);
+  // The check "Terms never decrease" could not be completed, so it earns no points. Fix this
+  // problem first: a run was cut short when the node violated "A vote counts for one candidate".
+  const advice =
+    /could not be completed.*Fix this problem first: .*"A vote counts for one candidate"/;
+  t.match(withKeeps.verdict, advice);
+  t.match(withBroken.details, advice);
 });
+
+longTest(
+  'without points, an undecided check is a SKIP in the TAP, and fails nothing',
+  async (t) => {
+    const tap = tapOf(
+      generousNode,
+      `test('keeps', (t) => keeps(t, 'Terms never decrease'));
+    test('broken', (t) => t.equal(broken('Terms never decrease'), undefined));`,
+    );
+
+    t.match(tap, /^ok 1 "Terms never decrease" is undecided # SKIP/m);
+    // "ok 2 should be strictly equal", and after the totals, "# ok"
+    t.match(tap, /^ok 2 [^]*^# ok$/m);
+  },
+);

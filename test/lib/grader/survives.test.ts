@@ -1,4 +1,6 @@
-// An attack is a tape test, to which a course can give points.
+// An attack is a scripted run that exposes a mistake in one rule of a node. A course's tape suite
+// can assert that a node survives one, with `survives(t, attack)`, and give points for that.
+// `runSuite` runs a suite for points. `tapOf` runs one without points, and returns its TAP output.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -16,125 +18,199 @@ import { longTest } from '../../tiers.ts';
 import { tapOf } from './tape/tap-of.ts';
 
 const voting = chapterNamed('03-voting');
-const twice = 'a vote that arrives twice';
+const seed = 1;
+
+/** Most tests use this attack on the rule count-vote. The network delivers one vote twice. */
+const duplicateVote = 'a vote that arrives twice';
 const guard = 'the voter has not been counted yet';
+
+/** Our solution without the condition that defeats that attack. */
 const countsTwice = voting.node.without('count-vote', guard);
+
+// `tapOf` takes a node and tests as source text.
+const countsTwiceSource = `ours.without('count-vote', '${guard}')`;
+const attackTestSource = `test('Attack', (t) => survives(t, '${duplicateVote}'));`;
+
+/** The same node with only `init` and `step`, so that the grader can't attack a single rule. */
 const withoutRules = (node) => ({ init: node.init.bind(node), step: node.step.bind(node) });
 
-async function resultOf(node, attack = twice, options = {}) {
-  const suite = (add) => add('Attack', (t) => underTest(3).survives(t, attack));
-  return (await runSuite(voting, suite, node, 1, options))[0];
+/** Runs a suite for points whose only test, "Attack", plays this attack. Returns its result. */
+async function gradeAttack(node, attack = duplicateVote, options = {}) {
+  const suite = (addTest) => addTest('Attack', (t) => underTest(3).survives(t, attack));
+  const [result] = await runSuite(voting, suite, node, seed, options);
+  return result;
 }
 
-const attackTest = `test('Attack', (t) => survives(t, '${twice}'));`;
-const countsTwiceText = `ours.without('count-vote', '${guard}')`;
+longTest('in TAP, a survived attack is ok, and a lost one tells what happened', async (t) => {
+  const survived = tapOf('ours', attackTestSource);
+  const lost = tapOf(countsTwiceSource, attackTestSource);
 
-longTest('a lost attack has its story in the YAML', async (t) => {
-  t.match(tapOf('ours', attackTest), /^ok 1 survives the attack "a vote that arrives twice"$/m);
-  t.match(tapOf(countsTwiceText, attackTest), /^not ok 1 [^]*stack: \|[^]*delivers B's yes twice/m);
+  t.match(survived, /^ok 1 survives the attack "a vote that arrives twice"$/m);
+  // Below "not ok 1", the YAML field `stack` has "… The network delivers B's yes twice."
+  t.match(lost, /^not ok 1 [^]*stack: \|[^]*delivers B's yes twice/m);
 });
 
 test('the run of a lost attack is stored, unless its test is hidden', async (t) => {
-  const titles = [];
-  const write = ({ header }) => void titles.push(header.title);
-  await resultOf(countsTwice, twice, { write });
-  await resultOf(countsTwice, twice, { write, hidden: ['03-voting/attack'] });
-  t.deepEqual(titles, [`Attack 4: ${twice}`]);
+  const storedTitles = [];
+  const write = ({ header }) => void storedTitles.push(header.title);
+
+  await gradeAttack(countsTwice, duplicateVote, { write });
+  await gradeAttack(countsTwice, duplicateVote, { write, hidden: ['03-voting/attack'] });
+
+  // It is the fourth of the chapter's attacks.
+  t.deepEqual(storedTitles, [`Attack 4: ${duplicateVote}`], 'only the first grading stores a run');
 });
 
-longTest('a node without rules skips an attack, but has to earn its points', async (t) => {
-  const tap = tapOf(`(${withoutRules})(${countsTwiceText})`, attackTest);
+longTest('without points, an attack on a node without rules is skipped', async (t) => {
+  const nodeSource = `(${withoutRules})(${countsTwiceSource})`;
+
+  const tap = tapOf(nodeSource, attackTestSource);
+
+  // 'ok 1 survives the attack "…" # SKIP this attack tests the rule …', and later the plan, "1..1"
   t.match(tap, /^ok 1 .* # SKIP [^]*^1\.\.1$/m);
-  t.match((await resultOf(withoutRules(countsTwice))).verdict, /yes twice/);
-  t.equal((await resultOf(withoutRules(voting.node))).status, 'passed');
 });
 
-longTest('a rule that leaves its guard to another survives only in a safe node', async (t) => {
-  const moved = countsTwice.edited('become-leader', (rule) => ({
-    ...rule,
-    conditions: rule.conditions.map((each) => ({
-      ...each,
-      holds: (me, event) =>
-        each.holds({ ...me, votesGranted: [...new Set(me.votesGranted)] }, event),
-    })),
-  }));
-  t.equal((await resultOf(moved)).status, 'passed');
-  const unsafe = moved.without('count-vote', 'the vote was granted');
-  t.match((await resultOf(unsafe)).verdict, /fails until the node passes the safety test/);
+longTest('for points, a node without rules must survive the attack as a whole', async (t) => {
+  const faulty = await gradeAttack(withoutRules(countsTwice));
+  const correct = await gradeAttack(withoutRules(voting.node));
+
+  t.match(faulty.verdict, /The network delivers B's yes twice/);
+  t.equal(correct.status, 'passed');
 });
+
+longTest(
+  'a rule that relies on a guard in another rule survives only if the node is safe',
+  async (t) => {
+    // count-vote records a vote twice, but become-leader ignores duplicates. So count-vote loses
+    // among our other rules, although the node as a whole is correct.
+    const guardMoved = countsTwice.edited('become-leader', (rule) => ({
+      ...rule,
+      conditions: rule.conditions.map((condition) => ({
+        ...condition,
+        holds: (me, event) =>
+          condition.holds({ ...me, votesGranted: [...new Set(me.votesGranted)] }, event),
+      })),
+    }));
+    // This node also counts refusals as votes, which makes it unsafe for an unrelated reason.
+    const alsoUnsafe = guardMoved.without('count-vote', 'the vote was granted');
+
+    const ofSafeNode = await gradeAttack(guardMoved);
+    const ofUnsafeNode = await gradeAttack(alsoUnsafe);
+
+    t.equal(ofSafeNode.status, 'passed');
+    t.match(ofUnsafeNode.verdict, /fails until the node passes the safety test/);
+  },
+);
 
 test('a mistake in the name, the rule, or the targets of an attack is reported', async (t) => {
-  for (const [attack, says] of [
-    ['a vote that arives twice', /Did you mean a vote that arrives twice/],
-    [{ ...voting.attacks[0], rule: 'grantVote' }, /Did you mean grant-vote/],
-    [{ ...voting.attacks[0], targets: ['Z'] }, /one or more of the attack's `nodes`/],
-  ])
-    t.match((await resultOf(voting.node, attack)).verdict, says);
+  const [valid] = voting.attacks;
+  const cases = [
+    { attack: 'a vote that arives twice', message: /Did you mean a vote that arrives twice/ },
+    { attack: { ...valid, rule: 'grantVote' }, message: /Did you mean grant-vote/ },
+    { attack: { ...valid, targets: ['Z'] }, message: /one or more of the attack's `nodes`/ },
+  ];
+
+  for (const { attack, message } of cases) {
+    const { verdict } = await gradeAttack(voting.node, attack);
+
+    t.match(verdict, message);
+  }
 });
 
-const [, documented] = /### Give an attack points.*?```ts\n(.*?)```/s.exec(
+test('a todo that no run reaches does not fail an attack on its rule', async (t) => {
+  const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
+
+  const { status } = await gradeAttack(voting.node, duplicateVote, { source });
+
+  t.equal(status, 'passed');
+});
+
+/**
+ * The code block below this heading of the course reference. It has two tests of count-vote:
+ * "Duplicate vote" plays our attack, and "Refusal" plays its own, in which B refuses to vote for A.
+ */
+const [, documentedSuite] = /### Give an attack points.*?```ts\n(.*?)```/s.exec(
   readPackageFile('docs/course-reference.md'),
 );
+
+/** The text of an exercise whose only mistake is that it counts a refusal as a vote. */
 const countsRefusals = writeExercise(
   voting,
   student((attack) => attack !== 'a voter that says no'),
 );
 
-longTest('a course gives points to our attack and its own, as its reference shows', async (t) => {
-  const { 'count-vote': _, ...unfinished } = student(() => true);
-  const cwd = createFolderWith({
-    '03-voting/course.ts': documented,
-    'points.json': '{ "03-voting": { "duplicate-vote": 2, "refusal": 3 } }',
-    'ada.ts': countsRefusals,
-    'bob.ts': writeExercise(voting, unfinished),
-  });
-  const pointsOf = (file) => {
-    const { stdout } = runCliIn(
-      cwd,
-      `grade ${file} --chapter 3 --course . --format tap`.split(' '),
-    );
-    return stdout.match(/[\d.]+ of [23] points/g);
-  };
-  t.deepEqual(pointsOf('ada.ts'), ['2 of 2 points', '0 of 3 points']);
-  t.deepEqual(pointsOf('bob.ts'), ['0 of 2 points', '0 of 3 points']);
-});
-
 longTest(
-  'a loss that is only slower is a TODO with exit code 0, and earns no points',
+  "the course reference's suite gives points for each attack that is survived",
   async (t) => {
-    const slower = documented.replace('beaten({', 'beaten({ isOnlySlower: true,');
+    const { 'count-vote': _, ...allButCountVote } = student(() => true);
     const cwd = createFolderWith({
-      'course.ts': slower,
-      // A temporary folder has no packages.
-      'course.cjs': slower.replace(
-        /import (.*) from '(.*)'/g,
-        (_, names, from) =>
-          `const ${names} = require(${JSON.stringify(from === 'tape' ? require.resolve(from) : packageRoot)})`,
-      ),
+      '03-voting/course.ts': documentedSuite,
+      'points.json': '{ "03-voting": { "duplicate-vote": 2, "refusal": 3 } }',
       'ada.ts': countsRefusals,
+      'bob.ts': writeExercise(voting, allButCountVote),
     });
-    for (const args of [
-      [join(packageRoot, 'bin/raft-notebook.js'), 'test', 'course.ts', 'ada.ts'],
-      [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
-      [require.resolve('tsx/cli'), 'course.cjs'],
-    ]) {
-      const env = { ...envOutsideNpm, SUBMISSION: 'ada.ts' };
-      const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
-      t.match(stdout, /^not ok 2 .* # TODO only slower\n[^]*B refuses A/m);
-      t.equal(status, 0);
+    function gradeBothAttacks(file) {
+      const { stdout } = runCliIn(
+        cwd,
+        `grade ${file} --chapter 3 --course . --format tap`.split(' '),
+      );
+      // Such as "2 of 2 points" for "Duplicate vote", and "0 of 3 points" for "Refusal".
+      return stdout.match(/[\d.]+ of [23] points/g);
     }
-    const node = voting.node.without('count-vote', 'the vote was granted');
-    const [, refusal] = await runSuite(
-      voting,
-      await compileSuiteFile(join(cwd, 'course.ts')),
-      node,
-      1,
-    );
-    t.equal(refusal.status, 'failed');
+
+    const ada = gradeBothAttacks('ada.ts');
+    const bob = gradeBothAttacks('bob.ts');
+
+    t.deepEqual(ada, ['2 of 2 points', '0 of 3 points'], 'Ada loses only to the refusal');
+    t.deepEqual(bob, ['0 of 2 points', '0 of 3 points'], 'Bob has not written the rule');
   },
 );
 
-test('a todo that no run reaches fails no attack, just as it costs no points', async (t) => {
-  const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
-  t.equal((await resultOf(voting.node, twice, { source })).status, 'passed');
-});
+/** Turns a suite's imports into `require`s of full paths, as a temporary folder has no packages. */
+const toCommonJs = (suite) =>
+  // Such as: import test from 'tape'
+  suite.replace(/import (.*) from '(.*)'/g, (_, names, from) => {
+    const path = from === 'tape' ? require.resolve(from) : packageRoot;
+    return `const ${names} = require(${JSON.stringify(path)})`;
+  });
+
+longTest(
+  'a loss that only slows the cluster is a TODO with exit code 0, but earns no points',
+  async (t) => {
+    // "Refusal" calls `beaten` if the node loses. Here, it declares that loss harmless.
+    const suiteText = documentedSuite.replace('beaten({', 'beaten({ isOnlySlower: true,');
+    const cwd = createFolderWith({
+      'course.ts': suiteText,
+      'course.cjs': toCommonJs(suiteText),
+      'ada.ts': countsRefusals,
+    });
+    const env = { ...envOutsideNpm, SUBMISSION: 'ada.ts' };
+    const runners = {
+      'raft-notebook test': [
+        join(packageRoot, 'bin/raft-notebook.js'),
+        'test',
+        'course.ts',
+        'ada.ts',
+      ],
+      tape: [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
+      tsx: [require.resolve('tsx/cli'), 'course.cjs'],
+    };
+
+    // Without points, every runner reports a TODO, and succeeds.
+    for (const [runner, args] of Object.entries(runners)) {
+      const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
+
+      // 'not ok 2 survives the attack "a rival that says no" # TODO only slower', then the story
+      t.match(stdout, /^not ok 2 .* # TODO only slower\n[^]*B refuses A/m, runner);
+      t.equal(status, 0, runner);
+    }
+
+    // For points, a node with Ada's mistake fails that test.
+    const node = voting.node.without('count-vote', 'the vote was granted');
+    const suite = await compileSuiteFile(join(cwd, 'course.ts'));
+
+    const [, refusal] = await runSuite(voting, suite, node, seed);
+
+    t.equal(refusal.status, 'failed');
+  },
+);

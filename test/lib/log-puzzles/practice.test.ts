@@ -1,63 +1,104 @@
-// Practice problems: they are decided, favor the two fallacies, and explain each mistake.
+// A practice problem is a multiple-choice question about five nodes' logs, generated from a seed.
+// Its kind is 'possible' (can the logs occur?), 'winners' (who can win an election?), or 'safe' (up
+// to which index will every future leader have the entries?). A choice's `subject` is the node or
+// entry that explains why it is right or wrong.
 
 import test from 'tape';
 import { listWrongChoices, generatePracticeProblem } from '../../../lib/log-puzzles/practice.ts';
 
 const problems = Array.from({ length: 150 }, (_, seed) => generatePracticeProblem(seed));
-const ofKind = (kind) => problems.filter((problem) => problem.kind === kind);
-const rightOf = ({ choices }) => [...choices.keys()].filter((place) => choices[place].isRight);
-const shareOf = (kind, is) => ofKind(kind).filter(is).length / ofKind(kind).length;
+const problemsOfKind = (kind) => problems.filter((problem) => problem.kind === kind);
 
-test('a seed repeats its problem, other seeds give other logs, and all are decided', (t) => {
+/** The positions of a problem's right choices. */
+const rightPicks = ({ choices }) => [...choices.keys()].filter((place) => choices[place].isRight);
+
+/** The fraction of the problems of this kind that match. */
+function shareOf(kind, matches) {
+  const candidates = problemsOfKind(kind);
+  return candidates.filter(matches).length / candidates.length;
+}
+
+test('a seed always gives the same problem, and different seeds give different logs', (t) => {
+  const distinctLogs = new Set(problems.map(({ logs }) => JSON.stringify(logs)));
+
   t.deepEqual(generatePracticeProblem(7), problems[7]);
+  // A link names a problem by its seed. If these logs change, so do the links that people shared.
   t.deepEqual(problems[1].logs, [[3], [], [3], [2, 2], [3]], 'a shared link keeps its problem');
-  t.equal(new Set(problems.map(({ logs }) => JSON.stringify(logs))).size, problems.length);
+  t.equal(distinctLogs.size, problems.length);
+  t.end();
+});
+
+test('no problem has an undecided answer, or "undefined" in its text', (t) => {
   t.doesNotMatch(JSON.stringify(problems), /undecided|undefined/);
   t.end();
 });
 
-test('each shortcut fails in most problems, but not in all', (t) => {
-  const longest = shareOf('winners', ({ logs, choices }) =>
-    logs.some(
-      (log, node) => !choices[node].isRight && logs.every(({ length }) => length <= log.length),
-    ),
-  );
-  const majority = shareOf('safe', ({ analysis }) =>
-    analysis.entries.some(({ holders, safety }) => holders.length >= 3 && safety.answer !== 'safe'),
-  );
-  const possible = shareOf('possible', ({ choices }) => choices[0].isRight);
-  for (const share of [longest, majority]) t.ok(share > 0.6 && share < 0.95, String(share));
-  t.ok(possible > 0.25 && possible < 0.75, String(possible));
+// The generator sets each of the next two traps in 75% of the problems. If a shortcut were always
+// wrong, that would be a shortcut, too.
+
+test('"the longest log wins" is wrong in most problems about winners, but not in all', (t) => {
+  const hasLongestLogThatLoses = ({ logs, choices }) => {
+    const maxLength = Math.max(...logs.map(({ length }) => length));
+    return logs.some((log, node) => log.length === maxLength && !choices[node].isRight);
+  };
+
+  const share = shareOf('winners', hasLongestLogThatLoses);
+
+  t.ok(share > 0.6 && share < 0.95, String(share));
   t.end();
 });
 
-test('the right answer has no mistake, and no answer is never right', (t) => {
-  t.deepEqual(
-    problems.flatMap((problem) => listWrongChoices(problem, rightOf(problem))),
-    [],
-  );
+test('"an entry on a majority is safe" is wrong in most problems about safety, but not in all', (t) => {
+  const majority = 3;
+  const hasUnsafeEntryOnMajority = ({ analysis }) =>
+    analysis.entries.some(
+      ({ holders, safety }) => holders.length >= majority && safety.answer !== 'safe',
+    );
+
+  const share = shareOf('safe', hasUnsafeEntryOnMajority);
+
+  t.ok(share > 0.6 && share < 0.95, String(share));
+  t.end();
+});
+
+test('the answer to "can these logs occur?" is yes about half of the time', (t) => {
+  const share = shareOf('possible', ({ choices: [yes] }) => yes.isRight);
+
+  t.ok(share > 0.25 && share < 0.75, String(share));
+  t.end();
+});
+
+test('picking the right choices is never a mistake, and picking nothing always is', (t) => {
+  const mistakes = problems.flatMap((problem) => listWrongChoices(problem, rightPicks(problem)));
+
+  t.deepEqual(mistakes, []);
   t.ok(problems.every((problem) => listWrongChoices(problem, []).length > 0));
   t.end();
 });
 
-test('each wrong index gets its own reason', (t) => {
-  for (const problem of ofKind('safe')) {
-    const reasons = problem.choices.flatMap((_, index) =>
-      listWrongChoices(problem, [index]).map(({ subject }) => subject.index),
+test('in a problem about safety, each wrong choice is explained by a different entry', (t) => {
+  for (const problem of problemsOfKind('safe')) {
+    // The choice at position n says that the log is safe up to index n.
+    const mistakes = problem.choices.flatMap((_, position) =>
+      listWrongChoices(problem, [position]),
     );
-    t.deepEqual(rightOf(problem), [problem.analysis.safeUpTo]);
-    t.equal(new Set(reasons).size, problem.choices.length - 1);
+    const explainingIndexes = new Set(mistakes.map(({ subject }) => subject.index));
+
+    t.deepEqual(rightPicks(problem), [problem.analysis.safeUpTo]);
+    t.equal(explainingIndexes.size, problem.choices.length - 1);
   }
   t.end();
 });
 
-test('a node that is wrongly picked gets a reason about that node, and then one that is left out', (t) => {
-  for (const problem of ofKind('winners')) {
+test('a reader who picks just the losers hears about each of them, and then about the winners', (t) => {
+  for (const problem of problemsOfKind('winners')) {
     const losers = [0, 1, 2, 3, 4].filter((node) => !problem.analysis.votes[node].canWin);
-    t.deepEqual(
-      listWrongChoices(problem, losers).map(({ subject }) => subject.node),
-      [...losers, ...rightOf(problem)],
-    );
+    const winners = rightPicks(problem);
+
+    const mistakes = listWrongChoices(problem, losers);
+
+    const explainedNodes = mistakes.map(({ subject }) => subject.node);
+    t.deepEqual(explainedNodes, [...losers, ...winners]);
   }
   t.end();
 });

@@ -1,38 +1,53 @@
-// The stopwatch counts only the time in which its own thread computes.
+// The stopwatch times a step of a student's node. It counts only the time in which its own thread
+// computes, so that a busy machine doesn't push a step over its time limit.
 
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import test from 'tape';
 import { parseStatCpuMs, startStopwatch } from '../../../../lib/grader/sandbox/stopwatch.ts';
 
-test('the smaller of wall time and CPU time counts', (t) => {
-  const now = { wallMs: 1e9, cpuMs: 500 };
-  t.capture(performance, 'now', () => now.wallMs);
-  t.capture(process, 'threadCpuUsage', () => ({ user: 750 * now.cpuMs, system: 250 * now.cpuMs }));
-  const measured = (wallMs, cpuMs) => {
+test('the stopwatch reports the smaller of wall time and CPU time', (t) => {
+  const clocks = { wallMs: 1e9, cpuMs: 500 };
+  t.capture(performance, 'now', () => clocks.wallMs);
+  // Node.js reports microseconds. Here, each millisecond is 750 of user and 250 of system time.
+  t.capture(process, 'threadCpuUsage', () => ({
+    user: 750 * clocks.cpuMs,
+    system: 250 * clocks.cpuMs,
+  }));
+  function measureAdvance({ wallMs, cpuMs }) {
     const elapsedMs = startStopwatch();
-    now.wallMs += wallMs;
-    now.cpuMs += cpuMs;
+    clocks.wallMs += wallMs;
+    clocks.cpuMs += cpuMs;
     return elapsedMs();
-  };
-  t.deepEqual([measured(9000, 1400), measured(1400, 2800)], [1400, 1400]);
+  }
+
+  const withLessCpuTime = measureAdvance({ wallMs: 9000, cpuMs: 1400 });
+  const withLessWallTime = measureAdvance({ wallMs: 1400, cpuMs: 2800 });
+
+  t.deepEqual([withLessCpuTime, withLessWallTime], [1400, 1400]);
   t.end();
 });
 
 test("another thread's work does not count", { skip: process.platform !== 'linux' }, async (t) => {
-  const busy =
+  const computeFor100Ms =
     'const start = process.cpuUsage(); while (process.cpuUsage(start).user < 100_000) for (let i = 0; i < 1e5; i++);';
-  const thread = new Worker(busy, { eval: true, execArgv: [] });
-  const [elapsedMs, start] = [startStopwatch(), process.cpuUsage()];
+  const thread = new Worker(computeFor100Ms, { eval: true, execArgv: [] });
+  const elapsedMs = startStopwatch();
+  const usageAtStart = process.cpuUsage();
+
   await once(thread, 'exit');
-  const [ownMs, { user, system }] = [elapsedMs(), process.cpuUsage(start)];
-  t.ok(ownMs < (user + system) / 1000 / 2, 'most of the work of the process was not ours');
+
+  const ownMs = elapsedMs();
+  const { user, system } = process.cpuUsage(usageAtStart);
+  const processMs = (user + system) / 1000;
+  t.ok(ownMs < processMs / 2, 'most of the work of the process was not ours');
 });
 
-test("Linux's line on a thread is read whatever the thread is called", (t) => {
-  t.equal(
-    parseStatCpuMs('8413 (a) b) R 8402 8402 5927 0 -1 4194304 102 0 0 0 130 10 7 7 20 0'),
-    1400,
-  );
+test("the CPU time is read from Linux's stat file, even if the thread's name has a `)`", (t) => {
+  // The thread is named "a) b". Its user time is 130 ticks, and its system time is 10 ticks.
+  const stat = '8413 (a) b) R 8402 8402 5927 0 -1 4194304 102 0 0 0 130 10 7 7 20 0';
+  const tickMs = 10;
+
+  t.equal(parseStatCpuMs(stat), (130 + 10) * tickMs);
   t.end();
 });

@@ -1,4 +1,5 @@
-// A course's tests and a node for a real cluster import the package, also from a folder in which it is not installed.
+// `loadTrusted` loads a file outside the sandbox: a course's tests, or a node for a real cluster.
+// Such a file can import raft-notebook, even from a folder in which the package is not installed.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,22 +10,31 @@ import { Log } from '../../../../lib/node/log.ts';
 import { loadTrusted } from '../../../../lib/grader/sandbox/trusted.ts';
 import { scratchFolder } from '../../../apps/stress/command.ts';
 
-test('each kind of public import path gives a trusted file the value that we use', async (t) => {
+test('each kind of public import path gives a trusted file the same object that we use', async (t) => {
   const file = join(scratchFolder(t), 'own.ts');
-  for (const [path, ours] of [
-    ['raft-notebook', Log],
-    ['raft-notebook/lib/node/log.ts', Log],
-    ['raft-notebook/host/client.ts', Client],
-    ['raft-notebook/tools/client.ts', Client],
-    ['raft-notebook/chapters/12-paxos/start.ts', start],
-  ]) {
+  const cases = [
+    { path: 'raft-notebook', ours: Log },
+    { path: 'raft-notebook/lib/node/log.ts', ours: Log },
+    // `exports` in package.json maps these paths to files that are elsewhere.
+    { path: 'raft-notebook/host/client.ts', ours: Client },
+    { path: 'raft-notebook/tools/client.ts', ours: Client },
+    { path: 'raft-notebook/chapters/12-paxos/start.ts', ours: start },
+  ];
+
+  for (const { path, ours } of cases) {
     writeFileSync(file, `export { ${ours.name} as theirs } from '${path}';`);
-    t.equal((await loadTrusted(file)).theirs, ours, path);
+
+    const { theirs } = await loadTrusted(file);
+
+    t.equal(theirs, ours, path);
   }
 });
 
-test('a trusted file may have its ending in capitals, and a Markdown fence', async (t) => {
+test('a file named course.TS loads as TypeScript, even with a Markdown fence around it', async (t) => {
   const file = join(scratchFolder(t), 'course.TS');
   writeFileSync(file, '```ts\nexport const one: number = 1;\n```\n');
-  t.equal((await loadTrusted(file)).one, 1);
+
+  const loaded = await loadTrusted(file);
+
+  t.equal(loaded.one, 1);
 });

@@ -1,5 +1,5 @@
-// Gets the TAP of a few tests on a faulty node of chapter 3, from the code that `test` uses.
-// That code hands its process to tape, so each call starts a new one.
+// Runs a few tape tests on a node of chapter 3, as the command `test` does, and returns their TAP.
+// The code behind that command hands its process to tape, so each call starts a new process.
 
 import { spawnSync } from 'node:child_process';
 import { packageRoot } from '../../../../lib/root.ts';
@@ -22,5 +22,5 @@ export function tapOf(node: string, tests: string): string {
   return spawnSync(process.execPath, ['-e', script], { cwd: packageRoot, encoding: 'utf8' }).stdout;
 }
 
-/** A node that votes for every candidate. */
+/** A `node` argument for `tapOf`: our solution, but it votes for every candidate. */
 export const generousNode = `ours.without('grant-vote', 'has not voted for another candidate this term')`;
