@@ -105,7 +105,7 @@ test('a follower that commits too much is blamed, and not the leader whose messa
   const faulty = {
     ...correct,
     step(before, event) {
-      // Harmless: after a rejection, a leader always goes back to the first index of a term.
+      // Harmless: a leader ignores a rejection's conflictTerm, and goes back to its conflictIndex.
       const received = 'conflictTerm' in event ? { ...event, conflictTerm: -1 } : event;
       const { state, effects } = correct.step(before, received);
       const acceptsEntries = effects.some(({ message }) => message?.success);
@@ -127,7 +127,7 @@ test('a follower that commits too much is blamed, and not the leader whose messa
 
 test('a node that counts an outdated pre-vote is blamed for the step that counts it', (t) => {
   const features = ['prevote', 'check-quorum'];
-  // As in etcd, a pre-vote is a RequestVote with a flag, and a yes carries the next term.
+  // A pre-vote is a RequestVote with a flag. As in etcd, a yes carries the next term.
   const choices = { preVoteType: 'RequestVote', preVoteTerm: 'next', preVoteRole: 'pre-candidate' };
   const correct = nodeWith({ ...designOf(0, features), ...choices });
   const faulty = {

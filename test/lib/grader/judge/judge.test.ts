@@ -203,11 +203,11 @@ test('a node that has used over half of its limits skips no run, or is judged ag
   );
   t.ok(
     precheck.mayHaveChangedVerdict({ contract: 'it lacks a field' }),
-    'but not if it is about a missing field, which the skipped run might have had',
+    'a verdict about a missing field is in doubt, since the skipped run might have had that field',
   );
 
   shareOfJudge = 0.3;
-  t.ok(precheck.mayHaveChangedVerdict({}), 'nor if the node gets to 60% after the skip');
+  t.ok(precheck.mayHaveChangedVerdict({}), 'any verdict is in doubt at 60% after a skip');
   t.end();
 });
 

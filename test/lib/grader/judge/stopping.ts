@@ -19,7 +19,8 @@ const stopAfterFirstElection = ({ node }, stop) => ({
     const { currentTerm } = result.state;
     if (currentTerm !== undefined) return currentTerm > 1 ? stop(state) : result;
 
-    // This chapter has no terms yet, so any election timeout after a node's first event is later.
+    // This chapter has no terms yet. So an election timeout counts as part of a later election
+    // unless it is the node's very first event.
     if (state.hasSeenOne && event.type === 'ElectionTimeout') return stop(state);
     return { ...result, state: { ...result.state, hasSeenOne: true } };
   },

@@ -1,7 +1,7 @@
 // An attack is a scripted run that exposes a mistake in one rule. These tests check what attacks
 // earn and cost. Chapter 3 has 7 attacks and 30 points, of which the test `safety` has 15. A node
 // that fails `safety` gets 1/8 of the other 15 for each attack that it survives. A safe node that
-// loses an attack fails the test `paper`, which has 2 points.
+// loses an attack fails the test `paper`, which has 2 points, unless it is merely slower there.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -220,8 +220,8 @@ function collectErrors(node: Sandbox, maxSteps: number) {
 
 longTest('an endless loop is stopped in 100 steps, however long they take together', async (t) => {
   const node = await loadNode('for (;;);');
-  // The sandbox looks at the clock after every 10,000 jumps. So each step stays below the limit of
-  // 5 s, but all steps together take longer.
+  // The sandbox looks at the clock after every 10,000 jumps, so 3,000,000 jumps take 300 × 3 ms.
+  // Each step thus stays below the limit of 5 s, but all steps together take longer.
   const clock = fakeClock(t);
   clock.msPerLook = 3;
 

@@ -285,13 +285,13 @@ test('a read shows the round of heartbeats that it waits for, and a late reply i
 longTest('a change of voters shows whether an old and a new majority can avoid each other', (t) => {
   const draw = (scenario, step?) => drawScenario('11-membership', scenario, step);
 
-  // Adding or removing one voter is safe.
+  // If two configurations differ by one voter, their majorities always overlap.
   const addsD = draw('machine-replaced', 11);
   const removesC = draw('machine-replaced', 14);
   assertShows(t, addsD, '2 of ABC', '3 of ABCD', 'No: 2 + 3 > 4 nodes, so one is in both');
   assertShows(t, removesC, '3 of ABCD', '2 of ABD');
 
-  // Configurations that differ by two voters are not.
+  // These differ by two voters, so their majorities need not overlap.
   const addsTwo = draw('changed-at-once');
   const rivalChanges = draw('no-own-entry-first', 19);
   assertShows(t, addsTwo, '2 of ABC', '3 of ABCDE', 'Yes: 2 + 3 fit into 5 nodes');
