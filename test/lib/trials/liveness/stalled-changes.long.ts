@@ -83,7 +83,8 @@ test('a node without CheckQuorum passes if the assignment only asks for membersh
   t.end();
 });
 
-// The run relies on this: it expects a removed leader to step down if transfers are graded.
+// The run with constant writes relies on this. If transfers are graded, it assumes CheckQuorum, and
+// expects a leader that removes itself to step down when it hears from too few voters.
 test('every chapter that grades leadership transfers also grades CheckQuorum', (t) => {
   const withTransfers = gradedChapters.filter(({ rubric }) => rubric.abilities.transfers);
 

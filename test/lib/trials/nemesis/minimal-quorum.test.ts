@@ -83,7 +83,8 @@ test('an old configuration does not count if a newer log keeps its nodes from wi
 });
 
 test('a removed leader stays in the quorum if nobody else can win', (t) => {
-  // Only A has the entry that removes it. B still needs A's vote, but its log is too short for it.
+  // Only A has the entry that removes A. So B still needs A's vote, but A won't vote for B's
+  // shorter log.
   const removed = { voters: 'B', entries: 1 };
   const unaware = { voters: 'AB', entries: 0 };
   const others = { B: unaware, C: unaware, D: unaware, E: unaware };

@@ -219,7 +219,8 @@ test('a commit past the batch is found, also if the node compacts its log early'
 
 test('a node that throws or uses up its limits only in the heavy runs keeps its points', (t) => {
   const ours = repairAssignment.node;
-  // Our node's log gets longer than this only in the heavy runs.
+  // Our node's log reaches 79 entries in the heavy runs, and at most 35 in the others. Any limit
+  // between those two will do.
   const maxLogLength = 66;
   const errors = [
     new Error('the log is full'),
