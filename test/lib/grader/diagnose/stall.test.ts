@@ -116,6 +116,7 @@ test('if either the follower or the leader may be at fault, both of their steps 
 test('endless elections are a stall, which shows that the vote is granted', (t) => {
   const { stall } = playAndWait(neverLeads);
 
+  t.ok(stall, 'the exchange repeats often enough (`minRepeats` in stall.ts) to count as a stall');
   // "From step 2 on, B receives RequestVote from A 6 times, but A does not become leader."
   t.match(stall.says, /receives RequestVote from (.) \d+ times, but \1 does not become leader/);
   t.match(stall.facts[0].says, /voteGranted true/);
