@@ -40,8 +40,8 @@ test('impossible logs get the simplest reason that applies', async (t) => {
 test('the reason why an entry is safe names the nodes that keep it', async (t) => {
   const [firstEntry] = analyze('1 2 4, 1 2, 1 2, 1, 1 3').entries;
 
-  // Only the keepers can win, since only their logs are at least as up to date as `floor`. They all
-  // agree up to index `upTo`.
+  // Only the keepers can win, since every majority includes one of them, and only their logs are at
+  // least as up to date as `floor`. They all agree up to index `upTo`.
   t.deepEqual(firstEntry?.safety, {
     answer: 'safe',
     reason: { keepers: [0, 1, 2, 4], upTo: 1, floor: [1, 2] },

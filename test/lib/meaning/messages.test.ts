@@ -72,7 +72,7 @@ test('a reply that refuses a snapshot promises nothing about unsaved entries', a
   const leaderWithNewEntry = { role: 'leader', ...newEntry };
 
   t.notOk(promisesUnsaved(newEntry, withFlags));
-  // A leader always refuses a snapshot, so its reply needs no flag.
+  // A node that still leads after the step has refused the snapshot, so its reply needs no flag.
   t.notOk(promisesUnsaved(leaderWithNewEntry, withFlags));
   t.notOk(promisesUnsaved(leaderWithNewEntry, withoutFlags));
 });

@@ -127,7 +127,8 @@ test("a correct node is never said to differ, even in a variant's scenario", asy
 test("an untouched exercise doesn't reveal the solution, nor does its saved run", async (t) => {
   const chapter = chapterNamed('07-prevote');
   // The name, the narration, and the code of a condition that the student has to find, and more
-  // code of the solution. "not found" would mean that the stepper has looked for a hidden rule.
+  // code of the solution. "not found" would mean that the stepper takes a hidden rule for one whose
+  // source code is missing.
   const spoiler =
     /does not hear from a leader|it has recently heard|!me\.hearsLeader|request\.nextTerm|not found/;
 

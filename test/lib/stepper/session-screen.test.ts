@@ -37,6 +37,7 @@ function doesSomething(key: string, session, runs): boolean {
 
   const next = pressInSession(session, key, { ...runs, save }, 0);
 
+  // `stepDigits` is '' once g has asked for a step number.
   const asksForInput = next.keyToConfirm || next.view.stepDigits === '';
   if (hasSaved || asksForInput || next.exit) return true;
   return drawPage(next, runs) !== drawPage(session, runs);

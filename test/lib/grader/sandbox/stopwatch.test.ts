@@ -1,5 +1,5 @@
-// The stopwatch times a step of a student's node. It counts only the time in which its own thread
-// computes, so that a busy machine doesn't push a step over its time limit.
+// The stopwatch times a step of a student's node. As far as the system reports it, it counts only
+// its own thread's CPU time, so that a busy machine doesn't push a step over its time limit.
 
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';

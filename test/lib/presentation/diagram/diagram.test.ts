@@ -429,7 +429,8 @@ longTest('a title moves back from its turning point to the row of the event that
       .layout.rows.filter(({ title }) => title)
       .map(({ steps }) => steps.at(-1).step);
 
-  // A script often sets a turning point some steps after its event. Each comment has those steps.
+  // A script often sets a turning point some steps after its event. The comment on each line lists
+  // the steps at which the script has set the turning points that follow the setup.
   t.same(titledSteps('newer-term-wins'), [10, 14, 15]); // 11, 14, 18
   t.same(titledSteps('clean-election'), [1, 2, 3, 7]); // 1, 2, 3, 11
   t.same(titledSteps('split-vote'), [1, 17, 34, 40]); // 1, 27, 36, 40
