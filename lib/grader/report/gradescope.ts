@@ -10,6 +10,8 @@ import {
   listGradedFiles,
   redactHiddenTests,
   computeScore,
+  hasPartialCredit,
+  partialCreditRemark,
 } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
@@ -73,6 +75,7 @@ function toInstructorTest(test: TestResult) {
 
 function toGradescopeTest(test: TestResult, positionInChapter: number) {
   const chapter = tryParseChapterNumber(test.chapter);
+  const paragraphs = [explainTest(test), hasPartialCredit(test) ? partialCreditRemark : ''];
   return {
     score: test.points,
     max_score: test.maxPoints,
@@ -80,7 +83,7 @@ function toGradescopeTest(test: TestResult, positionInChapter: number) {
     name: sanitizeLine(test.name),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${positionInChapter + 1}` }),
-    output: explainTest(test),
+    output: paragraphs.filter((paragraph) => paragraph !== '').join('\n\n'),
     output_format: 'text',
     visibility: test.visibility ?? 'visible',
   };

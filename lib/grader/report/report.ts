@@ -125,6 +125,18 @@ export interface Report {
 
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
+/**
+ * Whether a test's points come from its `share`, and so differ from what its status suggests. A
+ * failed test that earns nothing needs no such explanation.
+ */
+export function hasPartialCredit({ share, status, points, maxPoints }: TestResult): boolean {
+  if (share === undefined) return false;
+  return points !== (status === 'passed' ? maxPoints : 0);
+}
+
+/** For a format in which the test's name and points have no room for a label. */
+export const partialCreditRemark = "This test's points are partial credit.";
+
 export const timeLimitNote =
   'The node timed out, even when nothing else was being graded. This result depends on the speed of the machine, so the score might be different on another machine.';
 

@@ -6,6 +6,7 @@ import type { TerminalStyle } from '../../terminal/text.ts';
 import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
 import type { Report, TestStatus, TestResult } from './report.ts';
 import {
+  hasPartialCredit,
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
@@ -14,8 +15,8 @@ import {
 } from './report.ts';
 import {
   explainTest,
-  formatNameWithPoints,
   formatTestNotes,
+  formatTestPoints,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
@@ -144,17 +145,27 @@ function formatTestList(chapterTests: readonly TestResult[], seenTexts: Set<stri
  */
 function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   const { status, verdict, details } = test;
-  const { mark, style } = marks[status];
-  const line = `  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`;
-  if (status === 'missing') return [`${line}: ${sanitizeLine(verdict)}`];
-  if (status === 'passed' && !details) return [line];
+  const lines = formatNameAndPoints(test);
+  if (status === 'missing') return [`${lines.join(' ')}: ${sanitizeLine(verdict)}`];
+  if (status === 'passed' && !details) return lines;
 
   const text = status === 'passed' ? details : verdict;
-  if (seenTexts.has(text)) return [line];
+  if (seenTexts.has(text)) return lines;
   seenTexts.add(text);
 
   const safeText = status === 'passed' ? sanitizeLine(text, 1000) : sanitizeLine(text);
-  return [line, ...wrapInMargin(safeText, '    │ ')];
+  return [...lines, ...wrapInMargin(safeText, '    │ ')];
+}
+
+/** Returns one line, or two if the label for partial credit doesn't fit after the name. */
+function formatNameAndPoints(test: TestResult): string[] {
+  const { mark, style } = marks[test.status];
+  const name = `  ${applyStyle(style, mark)} ${sanitizeLine(test.name)}`;
+  const points = formatTestPoints(test);
+
+  const line = `${name} ${points}`;
+  const needsTwoLines = hasPartialCredit(test) && displayWidthOf(line) > maxColumns;
+  return needsTwoLines ? [name, `    ${points}`] : [line];
 }
 
 /** Formats one failure in full: its name, its explanation, and the commands that open its run. */
