@@ -1,7 +1,7 @@
 // Decides what attacks earn and cost. An attack is a script that tries to make one of the student's
 // rules fail, while all other rules are the reference solution's. A grade has three kinds of tests:
 // goals, `paper`, and `safety`. Attacks give partial credit to a node that fails `safety`, and can
-// make a safe node fail `paper`. docs/grader.md explains the same for teachers.
+// make a safe node fail `paper`. docs/grading.md explains the same for teachers.
 
 import { countSurvived } from '../../exercise/attack-progress.ts';
 import type { AttackOutcome } from '../judge/attacks.ts';
