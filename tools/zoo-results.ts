@@ -3,9 +3,9 @@
 // renders them as docs/zoo.md. A verdict is the grader's explanation of a failure: it may blame one
 // of the node's rules, and mark the step in which the node went wrong.
 
-import { readPackageFile } from "../lib/root.ts";
+import { readPackageFile } from '../lib/root.ts';
 
-export const resultsFile = "test/bugs/results.json";
+export const resultsFile = 'test/bugs/results.json';
 
 interface Result {
   readonly chapter: string;
@@ -49,32 +49,32 @@ export const storedResults = () => JSON.parse(readPackageFile(resultsFile)) as Z
 /** One entry per line, so that a diff shows whose grade has changed. */
 export function formatResultsFile({ mistakes, variants }: ZooResults): string {
   const formatLines = (results: readonly Result[]) =>
-    results.map((each) => JSON.stringify(each)).join(",\n");
+    results.map((each) => JSON.stringify(each)).join(',\n');
   return `{"mistakes": [\n${formatLines(mistakes)}\n], "variants": [\n${formatLines(variants)}\n]}\n`;
 }
 
-const formatRow = (cells: readonly (string | number)[]) => `| ${cells.join(" | ")} |`;
+const formatRow = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
 
 /** A rule that is wrongly blamed is struck through. */
 function formatBlame(blame: Blame): string {
-  if (!blame) return "none";
+  if (!blame) return 'none';
   return blame.isRight ? blame.rule : `~~${blame.rule}~~`;
 }
 
 function formatMarkedStep(isRight: boolean | null): string {
-  if (isRight === null) return "none";
-  return isRight ? "right" : "wrong";
+  if (isRight === null) return 'none';
+  return isRight ? 'right' : 'wrong';
 }
 
 /** Formats a result as a row of a Markdown table. */
 export function rowOf(result: MistakeResult | VariantResult): string {
   const score = [result.chapter, result.name, `${result.points} of ${result.maxPoints}`];
   // Only the result of a variant has `notes`.
-  if ("notes" in result) return formatRow([...score, result.notes]);
+  if ('notes' in result) return formatRow([...score, result.notes]);
   return formatRow([
     ...score,
-    result.failedTests.join(", "),
-    result.brokenCheck ?? "",
+    result.failedTests.join(', '),
+    result.brokenCheck ?? '',
     formatBlame(result.blamed),
     formatBlame(result.blamedIfHidden),
     formatMarkedStep(result.isRightStep),
@@ -89,15 +89,15 @@ const formatTable = (
   [
     `<details><summary>All ${results.length}</summary>\n`,
     formatRow(headings),
-    formatRow(headings.map(() => "---")),
+    formatRow(headings.map(() => '---')),
     ...results.map(rowOf),
-    "\n</details>",
-  ].join("\n");
+    '\n</details>',
+  ].join('\n');
 
 export function summarizeZoo({ mistakes, variants }: ZooResults): string {
   const count = (isCounted: (result: MistakeResult) => unknown) =>
     mistakes.filter(isCounted).length;
-  const describeMarkedSteps = (field: "isRightStep" | "isRightStepIfHidden") => {
+  const describeMarkedSteps = (field: 'isRightStep' | 'isRightStepIfHidden') => {
     const right = count((result) => result[field] === true);
     const wrong = count((result) => result[field] === false);
     const unmarked = count((result) => result[field] === null);
@@ -119,40 +119,40 @@ export function summarizeZoo({ mistakes, variants }: ZooResults): string {
       `Then it finds the faulty rule for ${rightIfHidden} mistakes, ` +
       `a wrong rule for ${wrongIfHidden}, ` +
       `and no rule for ${unblamedIfHidden}.`,
-    `- The step that the grader marks as the cause is ${describeMarkedSteps("isRightStep")}. With the rules hidden, it is ${describeMarkedSteps("isRightStepIfHidden")}.`,
-  ].join("\n");
+    `- The step that the grader marks as the cause is ${describeMarkedSteps('isRightStep')}. With the rules hidden, it is ${describeMarkedSteps('isRightStepIfHidden')}.`,
+  ].join('\n');
 }
 
 export function generateZooPage(results = storedResults()): Map<string, string> {
   const parts = [
-    "# The results of the zoo",
+    '# The results of the zoo',
     "The zoo is our collection of faulty and correct nodes, which tests the grader. `npm run zoo` grades each node with seed 1 and the default points. When a node fails, the grader tries to blame one of the node's rules (the named pieces of its code), and to mark the step of the run in which the node went wrong.",
     summarizeZoo(results),
-    "## Mistakes",
-    "Each row is a node with one known mistake, and shows how the grader scored and explained it.",
+    '## Mistakes',
+    'Each row is a node with one known mistake, and shows how the grader scored and explained it.',
     [
-      "- **broken check** is the most serious property that the node violates, if any.",
-      "- **blamed** is the rule that the grader blames. It is struck through if the mistake is in another rule.",
-      "- **marked step** says whether the grader points to the right step of the run. A step is right if the correct node acts differently there, given the same state and event. If the grader marks two steps, one of them must be right.",
+      '- **broken check** is the most serious property that the node violates, if any.',
+      '- **blamed** is the rule that the grader blames. It is struck through if the mistake is in another rule.',
+      '- **marked step** says whether the grader points to the right step of the run. A step is right if the correct node acts differently there, given the same state and event. If the grader marks two steps, one of them must be right.',
       "- **with rules hidden** is the result for the column to its left when the grader can't see the node's rules, as with a program in another language.",
-    ].join("\n"),
+    ].join('\n'),
     formatTable(
       [
-        "chapter",
-        "mistake",
-        "points",
-        "failed tests",
-        "broken check",
-        "blamed",
-        "with rules hidden",
-        "marked step",
-        "with rules hidden",
+        'chapter',
+        'mistake',
+        'points',
+        'failed tests',
+        'broken check',
+        'blamed',
+        'with rules hidden',
+        'marked step',
+        'with rules hidden',
       ],
       results.mistakes,
     ),
-    "## Correct variants",
+    '## Correct variants',
     "Each row is a correct node that differs from our reference solution, so it should get full marks. The **notes** column counts the grader's remarks that cost no points.",
-    formatTable(["chapter", "variant", "points", "notes"], results.variants),
+    formatTable(['chapter', 'variant', 'points', 'notes'], results.variants),
   ];
-  return new Map([["docs/zoo.md", `${parts.join("\n\n")}\n`]]);
+  return new Map([['docs/zoo.md', `${parts.join('\n\n')}\n`]]);
 }

@@ -2,6 +2,7 @@
 // of a cluster need the same file.
 
 import { dirname } from 'node:path';
+import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { formatCommand, quoteForShell } from '../../lib/terminal/format-command.ts';
@@ -31,7 +32,7 @@ export function writeClusterFile(path: string, cluster: ClusterFile): void {
   replaceFileDurably(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
 }
 
-/** Reads the file. Throws UsageError if it is missing or incomplete. */
+/** Reads the file. Throws UsageError if it is missing, incomplete, or malformed. */
 export function readClusterFile(path: string): ClusterFile {
   const { voters, nodes, secret } = (readClusterJson(path) ?? {}) as Partial<ClusterFile>;
   if (!voters || !nodes || secret === undefined) {
@@ -39,6 +40,9 @@ export function readClusterFile(path: string): ClusterFile {
       `The cluster file ${path} is incomplete. It must have the fields "voters", "nodes", and "secret".`,
     );
   }
+
+  const wrongType = describeWrongType({ voters, nodes, secret });
+  if (wrongType !== undefined) throw new UsageError(`In the cluster file ${path}, ${wrongType}.`);
 
   const missing = voters.find((id) => !nodes[id]);
   if (missing !== undefined) {
@@ -54,6 +58,20 @@ export function readClusterFile(path: string): ClusterFile {
     );
   }
   return { voters, nodes, secret };
+}
+
+/** People edit the file by hand, so its fields may not have the types that we declare. */
+function describeWrongType(fields: Record<keyof ClusterFile, unknown>): string | undefined {
+  const { voters, nodes, secret } = fields;
+  if (!Array.isArray(voters)) return '"voters" must be an array of node names, such as ["A", "B"]';
+  if (typeof secret !== 'string') return '"secret" must be a string';
+  if (!isRecord(nodes)) return '"nodes" must be an object, with a field for each node';
+
+  for (const [id, addresses] of Object.entries(nodes)) {
+    if (isRecord(addresses) && isRecord(addresses.peers)) continue;
+    return `node ${id} must have "clients" and "peers", each with a "host" and a "port"`;
+  }
+  return undefined;
 }
 
 function readClusterJson(path: string): unknown {

@@ -2,6 +2,7 @@
 // (summary.csv) and as a table for the terminal. Names and messages come from students' files, so
 // they are sanitized, and kept from being read as spreadsheet formulas.
 
+import { truncateAtWord } from '../../../lib/grader/describe/sentences.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import {
@@ -185,7 +186,7 @@ export function formatGradebookTable(
     [
       name.padEnd(nameWidth),
       points.padStart(columnWidths.points),
-      problem.slice(0, columnWidths.maxProblem),
+      truncateAtWord(problem, columnWidths.maxProblem),
     ].join('  ');
   const tableLines = rows.map(({ name, points, maxPoints, problem }) =>
     points === null

@@ -28,7 +28,7 @@ const complexTypeDescriptions: readonly (readonly [pattern: RegExp, description:
   [/^Entry$/, 'an entry'],
   [/^\w*Actions\w*</, '`act`'],
   [/^(Readonly<)?\w+State>?$/, 'the state of a node'],
-  [/^BodyOf<|^Readonly<\{ type: /, 'a message: an object with a `type`'],
+  [/^BodyOf<|^Readonly<\{ type: /, 'a message (an object with a `type`)'],
 ];
 
 interface ParsedError {
@@ -222,7 +222,9 @@ function describeUnknownField({ node, suggestion }: ParsedError, code: CheckedFi
   }
 
   const hint = suggestion || describeAvailableFields(ownerType);
-  return `\`${ownerText}\` has no field or method \`${name}\`.${hint}`;
+  // A field in a pattern, as in `const { foo } = act`, has no owner before it.
+  const subject = owner ? `\`${ownerText}\`` : 'This value';
+  return `${subject} has no field or method \`${name}\`.${hint}`;
 }
 
 /** Finds `me.log` from the `length` in `me.log.length`. */

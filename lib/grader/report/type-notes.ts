@@ -7,7 +7,8 @@ import type { TypeMistake } from '../sandbox/type-check.ts';
 export function formatTypeNotes(mistakes: readonly TypeMistake[], maxShown: number): string[] {
   const notes = mistakes.slice(0, maxShown).map(({ file, line, expression, message }) => {
     const quoted = `\`${expression}\``;
-    const atExpression = message.includes(quoted) ? '' : `, at ${quoted}`;
+    const needsQuote = expression !== '' && !message.includes(quoted);
+    const atExpression = needsQuote ? `, at ${quoted}` : '';
     return `Type error in ${file}:${line}${atExpression}: ${message}`;
   });
 

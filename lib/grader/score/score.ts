@@ -51,7 +51,7 @@ export function scoreVerdict(
 const floodingReason = `Checking stopped early, because the nodes kept sending more and more messages in ${maxFloods} runs.`;
 
 const noGoalReachedReason =
-  'The node fails all the tests that check for progress. To earn these points, it must pass at least one of those tests. Otherwise, a node that does nothing would earn them.';
+  'The node fails all the tests that check for progress, so it fails this test, too. Otherwise, a node that does nothing would pass.';
 
 /**
  * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it

@@ -26,3 +26,24 @@ test('cluster.json is synced before it gets its name, and its folder afterward',
   t.deepEqual(readClusterFile(path), cluster);
   t.end();
 });
+
+test('a cluster.json with a field of the wrong type is refused, and the field is named', (t) => {
+  const path = join(createEmptyFolder(t), 'cluster.json');
+  const cluster = createClusterConfig(3, 8000);
+  const cases = [
+    { change: { voters: 'A' }, error: /"voters" must be an array/ },
+    { change: { secret: 42 }, error: /"secret" must be a string/ },
+    { change: { nodes: ['A'] }, error: /"nodes" must be an object/ },
+    {
+      change: { nodes: { ...cluster.nodes, A: 'localhost' } },
+      error: /node A must have "clients"/,
+    },
+  ];
+
+  for (const { change, error } of cases) {
+    fs.writeFileSync(path, JSON.stringify({ ...cluster, ...change }));
+
+    t.throws(() => readClusterFile(path), error);
+  }
+  t.end();
+});

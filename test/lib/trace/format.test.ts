@@ -180,3 +180,8 @@ longTest('the error for a zip file calls it binary data', (t) => {
   t.match(parseErrorOf(startOfZipFile), /but got binary data$/);
   t.end();
 });
+
+test('a line that is not an object is refused with the type that it must have', (t) => {
+  t.throws(() => parseTrace('null\n', 'run.jsonl'), /must be of type object/);
+  t.end();
+});

@@ -425,3 +425,10 @@ longTest('a syntax error asks for a comma only if a comma is what is missing', (
   t.match(noCommaInCall, /^A `,` is missing/);
   t.end();
 });
+
+longTest('an unknown field in a destructuring gets a message without an empty name', (t) => {
+  const [[message]] = findMessagesPerLine(inChapter4, ['const { foo } = act;']);
+
+  t.match(message, /^This value has no field or method `foo`/);
+  t.end();
+});
