@@ -242,12 +242,13 @@ export function redactHiddenTests(report: Report): Report {
     if (test.visibility === undefined) return test;
 
     hiddenCount++;
-    const { chapter, status, points, maxPoints } = test;
+    const { chapter, status, points, maxPoints, share } = test;
+    const score = { status, points, maxPoints, ...(share !== undefined && { share }) };
     const id = `${chapter}/hidden-${hiddenCount}`;
     const name = `Hidden test ${hiddenCount}`;
     const verdict =
       status === 'failed' ? 'The course hides the details of this failure.' : test.verdict;
-    return { id, name, chapter, status, points, maxPoints, verdict, details: '', milliseconds: 0 };
+    return { id, name, chapter, ...score, verdict, details: '', milliseconds: 0 };
   });
   return { ...report, tests };
 }

@@ -118,10 +118,10 @@ export function describeIdleStep(step: TraceStep, before: NodeState, after: Node
   if (act.type === 'timeout') {
     return act.timer === 'election' && role === 'leader' ? `${id} stays leader.` : '';
   }
-  return describeIdleDelivery(step, after);
+  return describeIdleDelivery(step, before, after);
 }
 
-function describeIdleDelivery(step: TraceStep, after: NodeState): string {
+function describeIdleDelivery(step: TraceStep, before: NodeState, after: NodeState): string {
   const { event, changed = {}, effects = [] } = step;
   const { id, currentTerm = 0 } = after;
   if (!event || !isMessage(event)) return '';
@@ -141,5 +141,6 @@ function describeIdleDelivery(step: TraceStep, after: NodeState): string {
   }
 
   const isGranted = effects.some((each) => each.type === 'send' && !isNo(each.message));
-  return event.type === 'RequestVote' && isGranted ? `${id} votes for ${event.from} again.` : '';
+  const isRepeatedRequest = event.type === 'RequestVote' && before.votedFor === event.from;
+  return isRepeatedRequest && isGranted ? `${id} votes for ${event.from} again.` : '';
 }

@@ -3,6 +3,7 @@
 
 import test from 'tape';
 import { reportFormats } from '../../../../lib/grader/report/formats.ts';
+import { redactHiddenTests } from '../../../../lib/grader/report/report.ts';
 import { typicalReport } from './reports.ts';
 
 /** Writes a report with one test, which is worth 2 points, and by default passes and earns both. */
@@ -35,5 +36,15 @@ test('in text, the label follows the name, or gets its own line if 80 columns ar
 
   t.match(short, /✓ Elects \(1\.5 of 2, partial credit\)\n/);
   t.match(long, /a minority does not\n {4}\(1\.5 of 2, partial credit\)\n/);
+  t.end();
+});
+
+test('a hidden test says that its points are partial credit, too', (t) => {
+  const [passed] = typicalReport.tests;
+  const hidden = { ...passed, visibility: 'hidden', maxPoints: 2, ...threeQuarters };
+
+  const text = reportFormats.text.write(redactHiddenTests({ submission: 'ada', tests: [hidden] }));
+
+  t.match(text, /Hidden test 1 \(1\.5 of 2, partial credit\)/);
   t.end();
 });
