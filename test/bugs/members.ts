@@ -77,7 +77,8 @@ const keepsDiscardedVoters: RaftNode = {
     const { state, effects } = plainNode.step(before, event);
     const isInstalled = event.type === 'InstallSnapshot' && state.snapshot !== before.snapshot;
     const isKept = isInstalled && logOf(before).lastConfigurationIndex > logOf(state).lastIndex;
-    return { state: isKept ? { ...state, configuration: before.configuration } : state, effects };
+    const { configuration } = before;
+    return { state: isKept && configuration ? { ...state, configuration } : state, effects };
   },
 };
 

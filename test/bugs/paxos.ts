@@ -3,6 +3,7 @@
 import { promiseNotWritten, withoutPromises } from '../../chapters/12-paxos/scenarios/mistakes.ts';
 import * as chapter12 from '../../chapters/12-paxos/paxos.ts';
 import type { PaxosState } from '../../chapters/12-paxos/state.ts';
+import type { RuleNode } from '../../lib/rules/node.ts';
 import type { Bug } from './bug.ts';
 import { inChapter12 } from './in-chapter.ts';
 
@@ -23,15 +24,17 @@ const proposing = (valueOf: (me: PaxosState) => string) =>
 
 /** A node whose rule does its work, and then sets some fields from the state before and after. */
 function overwriting(
-  node: typeof chapter12.paxos,
+  node: RuleNode<PaxosState>,
   ruleName: string,
   fieldsOf: (before: PaxosState, after: PaxosState) => Partial<PaxosState>,
 ) {
   return node.edited(ruleName, (rule) => ({
     ...rule,
-    then(me: PaxosState, event, act) {
+    then(state, event, act) {
+      // `edited` types its rule for any protocol, but this node has only Paxos's rules.
+      const me = state as PaxosState;
       const before = { ...me };
-      rule.then(me, event, act);
+      rule.then(state, event, act);
       Object.assign(me, fieldsOf(before, me));
     },
   }));

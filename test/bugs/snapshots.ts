@@ -324,7 +324,9 @@ export const snapshots: readonly Bug[] = [
           me.log = me.log.append(entries);
         }
 
-        chapter10.skipDiscarded.then(me, append, act);
+        // A finished rule's type no longer says which messages and writes its action may use.
+        const { then: skipDiscarded } = chapter10.skipDiscarded;
+        skipDiscarded(me, append, act as Parameters<typeof skipDiscarded>[2]);
       },
     }),
   },
