@@ -24,6 +24,7 @@ const complexTypeDescriptions: readonly (readonly [pattern: RegExp, description:
   [/\[\]$|^Configuration$/, 'a list'],
   [/^Set</, 'a `Set`'],
   [/^Map</, 'a `Map`'],
+  [/^Trigger</, "the name of an event, such as `'ElectionTimeout'`"],
   [/^Log$/, 'a log'],
   [/^Entry$/, 'an entry'],
   [/^\w*Actions\w*</, '`act`'],

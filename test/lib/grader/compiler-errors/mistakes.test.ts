@@ -432,3 +432,14 @@ longTest('an unknown field in a destructuring gets a message without an empty na
   t.match(message, /^This value has no field or method `foo`/);
   t.end();
 });
+
+longTest('a rule that listens to an unknown event is told to name an event', (t) => {
+  const text = fileWith({ ...inChapter4, on: ['timeout', 'event'] }, ['']);
+
+  const messages = findMessages(lastChapter, text);
+
+  t.deepEqual(messages, [
+    "This is `'timeout'`, but it must be the name of an event, such as `'ElectionTimeout'`.",
+  ]);
+  t.end();
+});

@@ -119,6 +119,15 @@ test('paper fails with its first failing run, or with a sentence if a goal shows
   t.end();
 });
 
+// The row of `paper` may show partial credit, so its reason must not say that it earns no points.
+test('a node that reaches no goal is told that paper fails, and nothing about points', (t) => {
+  const reason = findPaperFailureReason(goals, verdictWith(missedGoals(...goals)));
+
+  t.match(reason, /fails all the tests that check for progress, so it fails this test, too/);
+  t.doesNotMatch(reason, /points/);
+  t.end();
+});
+
 /**
  * A node whose ID says what it does in a step:
  * - `throws` throws, and `loops` hits a limit of the sandbox.
