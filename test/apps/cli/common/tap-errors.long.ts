@@ -84,9 +84,10 @@ test('a crash of the grader is one failed test, and the exit code is 3', (t) => 
 
 /** Runs the pipe from docs/autograders.md in a folder with these files. Returns its exit code. */
 function runDocumentedPipe(files: Record<string, string>, cli = cliPath) {
+  // The first shell block under "## TAP" has these lines:
   // set -o pipefail
   // npx raft-notebook grade 3 --format tap | npx tap-parser -t -f
-  const [, pipe] = /## TAP\s+```sh\n(.*?)```/s.exec(readPackageFile('docs/autograders.md'));
+  const [, pipe] = /## TAP\n.*?```sh\n(.*?)```/s.exec(readPackageFile('docs/autograders.md'));
   // This stands in for npx, which would download what the folder doesn't have.
   const npx = `npx() { if [ "$1" = raft-notebook ]; then "$NODE" "$BIN" "\${@:2}"; else "$TOOLS/$1" "\${@:2}"; fi; }`;
 
