@@ -25,6 +25,8 @@ export interface ClusterFile {
   readonly secret: string;
 }
 
+const maxPort = 65_535;
+
 const isLocal = ({ host }: NetworkAddress) => ['localhost', '127.0.0.1', '::1'].includes(host);
 
 /** Returns once the file is durable, because no node would open its folder without the secret. */
@@ -68,10 +70,19 @@ function describeWrongType(fields: Record<keyof ClusterFile, unknown>): string |
   if (!isRecord(nodes)) return '"nodes" must be an object, with a field for each node';
 
   for (const [id, addresses] of Object.entries(nodes)) {
-    if (isRecord(addresses) && isRecord(addresses.peers)) continue;
-    return `node ${id} must have "clients" and "peers", each with a "host" and a "port"`;
+    if (isRecord(addresses) && isAddress(addresses.clients) && isAddress(addresses.peers)) continue;
+    return `node ${id} must have "clients" and "peers", each with a "host" and a "port" from 1 to ${maxPort}`;
   }
   return undefined;
+}
+
+/** Node.js can listen on a port in quotes, or without a host, so we accept those, too. */
+function isAddress(address: unknown): boolean {
+  if (!isRecord(address)) return false;
+  if (address.host !== undefined && typeof address.host !== 'string') return false;
+
+  const port = typeof address.port === 'string' ? Number(address.port) : address.port;
+  return typeof port === 'number' && Number.isInteger(port) && port >= 1 && port <= maxPort;
 }
 
 function readClusterJson(path: string): unknown {

@@ -30,6 +30,8 @@ test('cluster.json is synced before it gets its name, and its folder afterward',
 test('a cluster.json with a field of the wrong type is refused, and the field is named', (t) => {
   const path = join(createEmptyFolder(t), 'cluster.json');
   const cluster = createClusterConfig(3, 8000);
+  const { clients, peers } = cluster.nodes.A;
+  const withNodeA = (addresses) => ({ nodes: { ...cluster.nodes, A: addresses } });
   const cases = [
     { change: { voters: 'A' }, error: /"voters" must be an array/ },
     { change: { secret: 42 }, error: /"secret" must be a string/ },
@@ -38,6 +40,11 @@ test('a cluster.json with a field of the wrong type is refused, and the field is
       change: { nodes: { ...cluster.nodes, A: 'localhost' } },
       error: /node A must have "clients"/,
     },
+    { change: withNodeA({ peers }), error: /node A must have "clients"/ },
+    { change: withNodeA({ clients }), error: /node A must have "clients" and "peers"/ },
+    { change: withNodeA({ clients: { ...clients, host: 1 }, peers }), error: /with a "host"/ },
+    { change: withNodeA({ clients, peers: { host: 'localhost' } }), error: /and a "port"/ },
+    { change: withNodeA({ clients, peers: { ...peers, port: 99_999 } }), error: /1 to 65535/ },
   ];
 
   for (const { change, error } of cases) {
@@ -45,5 +52,15 @@ test('a cluster.json with a field of the wrong type is refused, and the field is
 
     t.throws(() => readClusterFile(path), error);
   }
+  t.end();
+});
+
+test('a port in quotes or without a host is accepted, because Node.js can listen on it', (t) => {
+  const path = join(createEmptyFolder(t), 'cluster.json');
+  const cluster = createClusterConfig(1, 8000);
+  cluster.nodes.A.clients = { port: '8001' };
+  fs.writeFileSync(path, JSON.stringify(cluster));
+
+  t.deepEqual(readClusterFile(path), cluster);
   t.end();
 });
