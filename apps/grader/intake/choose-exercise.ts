@@ -52,7 +52,9 @@ export async function chooseExerciseFile(
   isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
   // These scripts may be chosen even if their paths name no chapter.
-  const scripts = isOnlyChapter ? files.filter((found) => mayBelongTo(chapter, found)) : [];
+  const scripts = isOnlyChapter
+    ? withoutOurSources(files).filter((found) => mayBelongTo(chapter, found))
+    : [];
   const likely = listLikelyExercises(chapter, files, scripts);
   if (likely.length > 0) return chooseBest(chapter, await readCandidates(likely), files);
 
@@ -68,6 +70,21 @@ export async function chooseExerciseFile(
   // A lone script is taken as it is. Among several, only those that define a Raft node count.
   const eligible = guesses.length > 1 ? guesses.filter(({ text }) => looksLikeNode(text)) : guesses;
   return chooseBest(chapter, guesses, files, eligible);
+}
+
+/** Whether the student has handed in a clone of our repository, which has a chapters.ts. */
+const isClone = (files: readonly LocatedFile[]) =>
+  files.some(({ file }) => file.name === 'chapters.ts');
+
+/** A clone has files such as lib/stepper/exercise.ts, which must not replace a missing exercise. */
+function withoutOurSources(files: readonly LocatedFile[]): readonly LocatedFile[] {
+  if (!isClone(files)) return files;
+
+  const isInOurFolder = createSideFolderMatcher(
+    files.map(({ path }) => path),
+    /^(apps|compat|dist|lib|teaching|test)$/,
+  );
+  return files.filter(({ path }) => !isInOurFolder(path));
 }
 
 /** Whether a file is a script whose path names this chapter, or no chapter. */
@@ -148,11 +165,9 @@ function chooseBest(
   const [best, ...others] = eligible.toSorted(byPreference);
   if (!best) return undefined;
 
-  // chapters.ts is a file of our repository, so the student has handed in a clone of it.
-  const isClone = allFiles.some(({ file }) => file.name === 'chapters.ts');
   const rivals = others.filter(({ found, text }) => {
     if (text === best.text) return false;
-    if (!isClone) return true;
+    if (!isClone(allFiles)) return true;
     // Our repository has source files with `exercise` in their names that are not exercises.
     return findChapterInPath(found.path) !== undefined || looksLikeNode(text);
   });

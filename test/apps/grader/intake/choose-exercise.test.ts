@@ -46,6 +46,25 @@ test('in a checkout, our exercise-plans.ts gets no note, despite its name', asyn
   }
 });
 
+test('in a checkout without the exercise, none of our own source files is graded', async (t) => {
+  const ourFiles = [
+    'chapters/teaching/exercises/exercise-plans.ts',
+    'apps/cli/watch/exercise.ts',
+    'compat/exercise-helpers.ts',
+    'lib/stepper/exercise.ts',
+    'test/lib/stepper/exercise.test.ts',
+  ];
+
+  for (const path of ourFiles) {
+    // `checkout` has only the exercise of chapter 10.
+    const folder = createFolderWith({ ...checkout, [path]: readPackageFile(path) });
+
+    const refusal = await openSubmissionAtPath(folder, chapter3).then(() => 'graded', String);
+
+    t.match(refusal, /No exercise was found/, path);
+  }
+});
+
 test("in a checkout, a student's second copy of the exercise gets a note", async (t) => {
   const files = { ...checkout, 'exercise.ts': `${chapter10Exercise}// mine` };
 
