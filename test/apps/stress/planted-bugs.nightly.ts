@@ -23,7 +23,8 @@ const otherRulesByBug = {
   // term disagree.
   'leader-overwrites': [stressChecks.logMatching],
   // A lab applies another command in place of a dropped one before its messages show the loss.
-  'leader-drops-entries': [stressChecks.stateMachineSafety],
+  // Or a client reads first, and finds that an acknowledged write is gone.
+  'leader-drops-entries': [stressChecks.stateMachineSafety, stressChecks.linearizability],
   // A leader is deposed before it announces the commit, and shows it only when it leads again.
   'commits-without-majority': [stressChecks.commitOwnTerm],
 };
