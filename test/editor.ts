@@ -11,7 +11,7 @@ import { buildSubmittedFromText } from '../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
 import { flattenTree, parseSyntaxTree } from '../lib/exercise/lezer-tree.ts';
-import { findTypeMistakes } from '../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../lib/type-check/type-mistakes.ts';
 import { chapterNamed } from './support.ts';
 import type { Editor } from './tsserver.ts';
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
 import { packageRoot } from '../lib/root.ts';
-import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { formatTraceUnchecked } from '../lib/trace/format.ts';
 import { recordHeartbeat } from '../tools/record-etcd.ts';
 import { graded } from '../tools/zoo.ts';

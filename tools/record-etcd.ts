@@ -8,7 +8,7 @@ import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
 import { stateMachineSafety } from '../lib/checks/properties/log.ts';
 import type { Run } from '../lib/cluster/run.ts';
 import { packageRoot } from '../lib/root.ts';
-import { ProcessNode } from '../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { recordRun } from '../lib/chapter/scenario.ts';
 import { writeAtomically } from '../lib/trace/files.ts';
 import { formatTrace } from '../lib/trace/format.ts';

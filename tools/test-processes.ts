@@ -5,7 +5,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { fork, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { killProcessTree } from '../lib/grader/sandbox/command.ts';
+import { killProcessTree } from '../lib/grader/child-process/command.ts';
 import { packageRoot } from '../lib/root.ts';
 import { lateOptimizationFlags } from '../lib/v8-flags.ts';
 import type { TestEvent } from './run-tests.ts';

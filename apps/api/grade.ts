@@ -23,7 +23,7 @@ import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report, Score } from '../../lib/grader/report/report.ts';
 import { isPassed, redactHiddenTests, computeScore } from '../../lib/grader/report/report.ts';
 import { formatTextReport } from '../../lib/grader/report/text.ts';
-import { withErrorLocations } from '../../lib/grader/sandbox/own-frames.ts';
+import { withErrorLocations } from '../../lib/student-code/own-frames.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { parseChapterNumber } from '../../lib/chapter/files.ts';
 import { listSafetyProperties } from '../../lib/chapter/rubric.ts';

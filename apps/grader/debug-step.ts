@@ -10,7 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { Session, url } from 'node:inspector';
 import { createInterface } from 'node:readline';
-import { inside } from '../../lib/grader/sandbox/guest-runtime.ts';
+import { inside } from '../../lib/student-code/guest-runtime.ts';
 import type { NodeEvent } from '../../lib/node/contract.ts';
 import type { DebugStepOptions } from './debug/write-steps.ts';
 

@@ -11,8 +11,8 @@ import {
 import { chapterRulesFile } from '../../lib/chapter/files.ts';
 import type { Problem } from '../../lib/exercise/problem.ts';
 import { findMainFailure } from '../../lib/grader/report/report.ts';
-import type { SubmittedProgram } from '../../lib/grader/sandbox/submitted.ts';
-import { requireSubmissionFile, linkSubmittedSource } from '../../lib/grader/sandbox/submitted.ts';
+import type { SubmittedProgram } from '../../lib/student-code/submitted.ts';
+import { requireSubmissionFile, linkSubmittedSource } from '../../lib/student-code/submitted.ts';
 import type { ExerciseView } from '../../lib/stepper/exercise.ts';
 import { loadCourse } from './course/course.ts';
 import type { GradingOptions } from './grade.ts';

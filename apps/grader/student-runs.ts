@@ -6,7 +6,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { loadPrintCapturer } from '../../lib/grader/diagnose/printed-output.ts';
-import { ThrownError } from '../../lib/grader/sandbox/errors.ts';
+import { ThrownError } from '../../lib/student-code/errors.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
@@ -14,7 +14,7 @@ import { bundleWithSourceMap } from '../../lib/grader/sandbox/bundle.ts';
 import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { describeAuthorship } from '../../lib/exercise/authorship.ts';
-import { linkSubmittedSource, withExerciseText } from '../../lib/grader/sandbox/submitted.ts';
+import { linkSubmittedSource, withExerciseText } from '../../lib/student-code/submitted.ts';
 import type { StepperOptions } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { recordScenario } from '../../lib/chapter/scenario.ts';

@@ -22,7 +22,7 @@ import { addFindingsBeforeTimeout } from './report/before-timeout.ts';
 import type { UnscoredResult } from './report/manifest.ts';
 import type { ResultContext } from './report/results.ts';
 import { buildTestResults } from './report/results.ts';
-import { JsonNode } from './sandbox/json-node.ts';
+import { JsonNode } from '../student-code/json-node.ts';
 
 export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultContext, 'waived'> {
   /**

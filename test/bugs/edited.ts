@@ -3,7 +3,7 @@
 import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
 import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { DirectNode } from '../../lib/grader/sandbox/direct-node.ts';
+import { DirectNode } from '../../lib/grader/in-process/direct-node.ts';
 import { bundleSubmission } from '../../lib/grader/sandbox/bundle.ts';
 import { chapterNamed } from '../support.ts';
 

@@ -6,7 +6,7 @@ import ts from 'typescript';
 import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
-import { findTypeMistakes } from '../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../lib/type-check/type-mistakes.ts';
 import { readPackageFile } from '../../lib/root.ts';
 
 /** True for an expression or a statement. False for a single name, and for a fragment. */

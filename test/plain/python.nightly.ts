@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { diagnoseWorstFailure } from '../../lib/grader/diagnose/diagnose.ts';
-import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../lib/grader/child-process/process-node.ts';
 import { graded } from '../../tools/zoo.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { pythonWith } from './python.ts';

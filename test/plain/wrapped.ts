@@ -1,7 +1,7 @@
 // Correct nodes whose state is hidden in an object, wrapped as docs/protocol.md says under "A library with private state".
 
 import { readPackageFile } from '../../lib/root.ts';
-import type { ExternalProgram } from '../../lib/grader/sandbox/process-node.ts';
+import type { ExternalProgram } from '../../lib/grader/child-process/process-node.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';
 import { pythonWith } from './python.ts';

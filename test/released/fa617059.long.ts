@@ -11,7 +11,7 @@ import ts from 'typescript';
 import '../../bin/refresh.js';
 import { Run } from '../../apps/api/index.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
-import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
+import { loadTrusted } from '../../lib/grader/in-process/trusted.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';

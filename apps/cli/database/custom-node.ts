@@ -65,6 +65,6 @@ export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Pro
 }
 
 async function loadNodeFile(file: string): Promise<RaftNode> {
-  const { loadTrusted } = await import('../../../lib/grader/sandbox/trusted.ts');
+  const { loadTrusted } = await import('../../../lib/grader/in-process/trusted.ts');
   return nodeIn(await loadTrusted(file), 'database');
 }

@@ -17,7 +17,7 @@ import type { Course } from '../../grader/course/course.ts';
 import { loadCourse } from '../../grader/course/course.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import { triageTypeErrors } from '../../../lib/grader/exercise-status.ts';
-import type { TypeMistake } from '../../../lib/grader/sandbox/type-check.ts';
+import type { TypeMistake } from '../../../lib/type-check/type-check.ts';
 import { listGradedTests } from '../../../lib/grader/score/score.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import {

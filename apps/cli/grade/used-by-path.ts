@@ -5,7 +5,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { gradedPaths } from '../../api/grade.ts';
-import { listImportedFiles } from '../../../lib/grader/sandbox/trusted.ts';
+import { listImportedFiles } from '../../../lib/grader/in-process/trusted.ts';
 import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
 
 /**

@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { buildProblemAtLine } from '../../../lib/grader/compiler-errors/problem-at-line.ts';
+import { buildProblemAtLine } from '../../../lib/type-check/advice/problem-at-line.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { buildTestProblem } from './answer.ts';
 

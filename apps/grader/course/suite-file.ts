@@ -4,7 +4,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { SuiteFile } from '../../../lib/grader/suite.ts';
-import { compileTrusted } from '../../../lib/grader/sandbox/trusted.ts';
+import { compileTrusted } from '../../../lib/grader/in-process/trusted.ts';
 
 export async function compileSuiteFile(file: string): Promise<SuiteFile> {
   const path = realpathSync(file);

@@ -10,13 +10,13 @@ import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../../lib/exercise/imports.ts';
-import { restoreLineNumbers } from '../../../lib/grader/sandbox/restore-line-numbers.ts';
-import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import { restoreLineNumbers } from '../../../lib/grader/in-process/restore-line-numbers.ts';
+import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import {
   requireSubmissionFile,
   resolveSubmissionImport,
   withExerciseText,
-} from '../../../lib/grader/sandbox/submitted.ts';
+} from '../../../lib/student-code/submitted.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { nodeIn } from '../../../lib/node/exports.ts';
 import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';

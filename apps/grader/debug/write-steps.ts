@@ -7,7 +7,7 @@ import { extname, join, relative } from 'node:path';
 import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../../lib/node/contract.ts';
 import type { TestResult } from '../../../lib/grader/report/report.ts';
 import { resolveRuntimeFile, readPackageFile } from '../../../lib/root.ts';
-import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
+import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { chooseFilesToBuild, offlineGoEnv } from '../submission/go-files.ts';
 import { pythonCommandNames } from '../submission/toolchains.ts';
@@ -62,7 +62,7 @@ interface Debugger {
 
 const pdb: Debugger = {
   name: 'debug.py',
-  text: () => readPackageFile('lib/grader/sandbox/debug-step.py'),
+  text: () => readPackageFile('lib/grader/child-process/debug-step.py'),
   command: (...paths) => [pythonCommandNames()[0], ...paths].join(' '),
 };
 

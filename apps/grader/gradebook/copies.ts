@@ -5,7 +5,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import { packageRoot, readPackageFile } from '../../../lib/root.ts';
 import { listSolutionFiles } from '../intake/imports.ts';
 

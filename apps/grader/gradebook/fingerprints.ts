@@ -57,7 +57,7 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
 /** Hashes the file with a teacher's own tests, and the files that it imports. */
 async function hashSuite(file: string | undefined): Promise<string[]> {
   if (file === undefined) return [];
-  const { listImportedFiles } = await import('../../../lib/grader/sandbox/trusted.ts');
+  const { listImportedFiles } = await import('../../../lib/grader/in-process/trusted.ts');
   return (await listImportedFiles(file)).map((each) => sha256(readFileSync(each)));
 }
 

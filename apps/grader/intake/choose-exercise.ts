@@ -8,7 +8,7 @@ import { runImportSpecifier } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
-import { createSideFolderMatcher } from '../../../lib/side-folders.ts';
+import { createSideFolderMatcher } from '../../../lib/student-code/side-folders.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import type { LocatedFile } from './contents.ts';
 import { byLatestUpload } from './items.ts';

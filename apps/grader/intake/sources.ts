@@ -8,7 +8,7 @@ import {
   sourceLimitText,
   stripMarkdownFence,
 } from '../../../lib/saved-text.ts';
-import type { SubmissionFile } from '../../../lib/grader/sandbox/submitted.ts';
+import type { SubmissionFile } from '../../../lib/student-code/submitted.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import type { IntakeFile } from './items.ts';
 import { SubmissionRefusedError } from './items.ts';

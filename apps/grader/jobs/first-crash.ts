@@ -6,7 +6,7 @@ import { findCodeAtFrames } from '../../../lib/grader/describe/code-excerpts.ts'
 import type { GradedSource } from '../../../lib/grader/describe/source.ts';
 import type { JudgeOptions } from '../../../lib/grader/judge/judge.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import { ThrownError } from '../../../lib/grader/sandbox/errors.ts';
+import { ThrownError } from '../../../lib/student-code/errors.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 
 /**

@@ -7,7 +7,7 @@ import {
   splitDottedName,
   parseSyntaxTree,
 } from '../../../lib/exercise/lezer-tree.ts';
-import type { SourceLocation } from '../../../lib/grader/sandbox/errors.ts';
+import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { forbiddenGlobals } from '../../../lib/grader/sandbox/script.ts';
 import type { GradingJob } from './job.ts';
 

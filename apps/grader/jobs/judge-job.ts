@@ -7,21 +7,21 @@
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chooseLossToShow } from '../../../lib/exercise/attack-progress.ts';
 import { listGaps } from '../../../lib/exercise/gaps.ts';
-import { buildProblemAtLine } from '../../../lib/grader/compiler-errors/problem-at-line.ts';
+import { buildProblemAtLine } from '../../../lib/type-check/advice/problem-at-line.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { markResultsUnfinished, failAllTests } from '../../../lib/grader/report/results.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
-import type { SourceLocation } from '../../../lib/grader/sandbox/errors.ts';
-import { LimitError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
-import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
-import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
-import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { SourceLocation } from '../../../lib/student-code/errors.ts';
+import { LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
+import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
+import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import {
   requireSubmissionFile,
   linkSubmittedSource,
   withExerciseText,
-} from '../../../lib/grader/sandbox/submitted.ts';
+} from '../../../lib/student-code/submitted.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';

@@ -12,15 +12,15 @@ import {
   createPrintCapturer,
   collectPrintedLines,
 } from '../../../lib/grader/diagnose/printed-output.ts';
-import { DirectNode } from '../../../lib/grader/sandbox/direct-node.ts';
-import { LimitError } from '../../../lib/grader/sandbox/errors.ts';
-import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
-import { PrintingProcess } from '../../../lib/grader/sandbox/printing-process.ts';
-import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
-import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
+import { DirectNode } from '../../../lib/grader/in-process/direct-node.ts';
+import { LimitError } from '../../../lib/student-code/errors.ts';
+import type { JsonNode } from '../../../lib/student-code/json-node.ts';
+import { PrintingProcess } from '../../../lib/grader/child-process/printing-process.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
+import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
-import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { StepWatchdog } from './step-watchdog.ts';
 
 export interface NodeRunner {

@@ -5,7 +5,7 @@
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { Lookahead } from '../../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../../lib/grader/judge/precheck.ts';
-import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
+import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import type { GradingJob, ProgramPassedRuns } from './job.ts';
 import type { NodeRunner } from './runner.ts';
 

@@ -3,7 +3,7 @@
 // job needs.
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
+import { HostMemoryError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
 import { StepWatchdog } from './step-watchdog.ts';
 
@@ -19,7 +19,7 @@ export async function runGradingJob(
       return await judgeJob(job, notify);
     }
 
-    const { typeCheck } = await import('../../../lib/grader/sandbox/type-check.ts');
+    const { typeCheck } = await import('../../../lib/type-check/type-check.ts');
     return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {
     // The job that judges this program will fail to load it, and report the same problem.

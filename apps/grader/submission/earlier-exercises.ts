@@ -17,12 +17,12 @@ import { resolveImportPath } from '../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
 import type { Authorship } from '../../../lib/exercise/authorship.ts';
 import { measureAuthorship } from '../../../lib/exercise/authorship.ts';
-import { LimitError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
+import { LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type {
   SubmittedEarlierExercise,
   SubmittedProgram,
-} from '../../../lib/grader/sandbox/submitted.ts';
-import { linkSubmittedSource } from '../../../lib/grader/sandbox/submitted.ts';
+} from '../../../lib/student-code/submitted.ts';
+import { linkSubmittedSource } from '../../../lib/student-code/submitted.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { SubmissionRefusedError } from '../intake/items.ts';
 import { loadSubmittedNode } from './load.ts';

@@ -2,15 +2,15 @@
 // (a SubmittedProgram, with `files`) are bundled into the sandbox. Any other language (an
 // ExternalProgram, with a `command`) is compiled if necessary, and runs as a process.
 
-import { runCommandSync } from '../../../lib/grader/sandbox/command.ts';
-import { LimitError, HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
-import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
-import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
-import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
-import { describeLimitHit } from '../../../lib/grader/sandbox/process.ts';
+import { runCommandSync } from '../../../lib/grader/child-process/command.ts';
+import { LimitError, HostMemoryError, ProgramError } from '../../../lib/student-code/errors.ts';
+import type { JsonNode } from '../../../lib/student-code/json-node.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
+import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
+import { describeLimitHit } from '../../../lib/grader/child-process/process.ts';
 import { bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
-import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
+import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { GradedSource } from '../../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';

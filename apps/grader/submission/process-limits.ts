@@ -10,11 +10,11 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { decodeSavedText, stripMarkdownFence } from '../../../lib/saved-text.ts';
-import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
   buildShellRestartLoop,
-} from '../../../lib/grader/sandbox/start-over.ts';
+} from '../../../lib/grader/child-process/start-over.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { listGoBuildsToTry, offlineGoEnv } from './go-files.ts';
 import {

@@ -4,11 +4,11 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
   buildShellRestartLoop,
-} from '../../../lib/grader/sandbox/start-over.ts';
+} from '../../../lib/grader/child-process/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isCommandInstalled, readToolVersion } from './toolchains.ts';
 import type { LocatedFile } from '../intake/contents.ts';

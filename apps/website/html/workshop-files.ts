@@ -18,7 +18,7 @@ import type { ExerciseData, RuleLesson } from '../browser/workshop/exercise-data
 import { createMarkdownParser } from './markdown.ts';
 
 /** The code that runs inside the sandbox next to an exercise, and calls it. */
-const guestRuntimeFile = 'lib/grader/sandbox/guest-runtime.ts';
+const guestRuntimeFile = 'lib/student-code/guest-runtime.ts';
 
 /** Builds the content of a chapter's `exercise.json`. */
 export function buildExerciseData(chapter: Chapter): ExerciseData {

@@ -18,7 +18,7 @@ import type {
   StepResult,
 } from '../../node/contract.ts';
 import { publicPart } from '../../node/contract.ts';
-import { ContractError, LimitError } from '../sandbox/errors.ts';
+import { ContractError, LimitError } from '../../student-code/errors.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import { FirstIndexValidator } from './first-index.ts';
 import { MissingFieldDetector } from './missing-fields.ts';

@@ -17,7 +17,7 @@ import type { NodeState, RaftNode } from '../../node/contract.ts';
 import type { ConditionExplanation } from '../../rules/step.ts';
 import { list } from '../../trace/format-values.ts';
 import type { Cause } from '../diagnose/evidence.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
+import { JsonNode } from '../../student-code/json-node.ts';
 import type { DiagnosticNote } from './diagnostic.ts';
 import { makeNotes } from './diagnostic.ts';
 import { truncateFact } from './sentences.ts';

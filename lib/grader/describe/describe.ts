@@ -17,7 +17,7 @@ import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import { findSuspectSteps } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { SourceLocation } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
 import type { FunctionUse } from './assigned-functions.ts';
 import {
   describeSuspectFunctions,

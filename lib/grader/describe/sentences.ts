@@ -8,7 +8,7 @@ import { toMidSentenceCase } from '../../trace/format-values.ts';
 import type { ViolatedRequirement } from '../diagnose/evidence.ts';
 import { hasSameFacts } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { SourceLocation } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
 
 /** Only a long log makes a fact longer than this. The run's trace has the complete text. */
 const maxCharactersOfFact = 360;

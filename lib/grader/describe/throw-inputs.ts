@@ -7,7 +7,7 @@ import { usesRules } from '../../exercise/rule-source.ts';
 import { successOf } from '../../meaning/messages.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Failure } from '../judge/verdict.ts';
-import type { SourceLocation } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
 import type { GradedSource } from './source.ts';
 
 /**

@@ -12,7 +12,7 @@ import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import type { ConditionExplanation } from '../../rules/step.ts';
 import { listenersTo } from '../../rules/step.ts';
-import { LimitError } from '../sandbox/errors.ts';
+import { LimitError } from '../../student-code/errors.ts';
 import type { CauseBySwapping, BlameInput, HandledStep, FailsOnReplay } from './evidence.ts';
 import { replaySteps } from './evidence.ts';
 import type { RuleDifference } from './rule-mixer.ts';

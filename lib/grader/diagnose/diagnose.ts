@@ -20,7 +20,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import type { Step } from '../../cluster/step.ts';
 import { listGaps } from '../../exercise/gaps.ts';
 import { countActsUntilRepeat } from '../../search/shorten-miss.ts';
-import { getSubmittedRules } from '../sandbox/json-node.ts';
+import { getSubmittedRules } from '../../student-code/json-node.ts';
 import type { Counterexample } from '../shrink/shrink.ts';
 import {
   failsAfterSameActs,

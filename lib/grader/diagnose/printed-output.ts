@@ -6,7 +6,7 @@ import { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import type { Diagnosis } from './diagnose.ts';
-import type { JsonNode } from '../sandbox/json-node.ts';
+import type { JsonNode } from '../../student-code/json-node.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 
 const maxLines = 50;

@@ -4,8 +4,8 @@
 
 import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import type { SourceLocation } from '../sandbox/errors.ts';
-import { LimitError, ThrownError } from '../sandbox/errors.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
+import { LimitError, ThrownError } from '../../student-code/errors.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 

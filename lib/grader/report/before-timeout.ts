@@ -6,7 +6,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { buildDiagnostic } from '../describe/describe.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { renderFullText } from '../render/render.ts';
-import type { ProgramCrash } from '../sandbox/errors.ts';
+import type { ProgramCrash } from '../../student-code/errors.ts';
 import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import type { UnscoredResult } from './manifest.ts';

@@ -1,7 +1,7 @@
 // Formats a submission's type errors as one-line notes, for output that doesn't show the code.
 // Each note therefore quotes the faulty expression, unless the compiler's message does so already.
 
-import type { TypeMistake } from '../sandbox/type-check.ts';
+import type { TypeMistake } from '../../type-check/type-check.ts';
 
 /** Returns a note for each of the first `maxShown` errors, and a note that counts the rest. */
 export function formatTypeNotes(mistakes: readonly TypeMistake[], maxShown: number): string[] {

@@ -9,7 +9,7 @@ import { listTopLevelDeclarations, createIsolatedModule } from '../../exercise/r
 import type { RaftNode } from '../../node/contract.ts';
 import { list } from '../../trace/format-values.ts';
 import type { GradedSource } from '../describe/source.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
+import { JsonNode } from '../../student-code/json-node.ts';
 
 const maxCharactersShown = 150;
 

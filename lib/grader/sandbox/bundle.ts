@@ -5,16 +5,16 @@
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
 import { build, stop } from 'esbuild';
-import { findUnclosedBrace } from '../compiler-errors/open-brace.ts';
-import { LimitError, ProgramError } from './errors.ts';
-import type { MappedFile } from './stack-locations.ts';
-import type { SubmittedProgram } from './submitted.ts';
+import { findUnclosedBrace } from '../../type-check/advice/open-brace.ts';
+import { LimitError, ProgramError } from '../../student-code/errors.ts';
+import type { MappedFile } from '../../student-code/stack-locations.ts';
+import type { SubmittedProgram } from '../../student-code/submitted.ts';
 import {
   requireSubmissionFile,
   isJavaScript,
   findSubmittedFile,
   resolveSubmissionImport,
-} from './submitted.ts';
+} from '../../student-code/submitted.ts';
 
 /**
  * Bundling takes about 20 ms, so only a file that was made to block the bundler hits this limit.
@@ -51,7 +51,7 @@ const findFileByBundlerPath = (submitted: SubmittedProgram, path: string) =>
   findSubmittedFile(submitted, path.replace('submission:', ''));
 
 async function runBundler(submitted: SubmittedProgram, { withMap }: { withMap: boolean }) {
-  const runtimePath = join(submitted.root, 'lib/grader/sandbox/guest-runtime.ts');
+  const runtimePath = join(submitted.root, 'lib/student-code/guest-runtime.ts');
   const entry =
     `import { inside } from ${JSON.stringify(runtimePath)};\n` +
     `import * as submission from 'submission:';\nexport const ask = inside(submission);\n`;

@@ -10,7 +10,7 @@ import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-e
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { NodeId } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import type { SourceLocation } from './errors.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
 import {
   LimitError,
   maxStepsOutOfMemory,
@@ -18,12 +18,12 @@ import {
   HostMemoryError,
   ProgramError,
   ThrownError,
-} from './errors.ts';
-import type { NodeOutput, NodeRequest } from './json-node.ts';
-import { JsonNode } from './json-node.ts';
+} from '../../student-code/errors.ts';
+import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
+import { JsonNode } from '../../student-code/json-node.ts';
 import { ResettableMemory } from './memory.ts';
-import type { SourceMap } from './stack-locations.ts';
-import { mapBundlePositions } from './stack-locations.ts';
+import type { SourceMap } from '../../student-code/stack-locations.ts';
+import { mapBundlePositions } from '../../student-code/stack-locations.ts';
 import { parseStackPositions, consoleShim, buildSandboxScript } from './script.ts';
 import { startStopwatch } from './stopwatch.ts';
 

@@ -4,7 +4,7 @@
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
-import { ContractError, LimitError } from '../sandbox/errors.ts';
+import { ContractError, LimitError } from '../../student-code/errors.ts';
 
 /** Large inputs cost more: a submission's step on 8,000 characters of JSON costs 1 + 2 steps. */
 const charactersPerStep = 4000;

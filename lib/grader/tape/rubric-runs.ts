@@ -17,7 +17,7 @@ import { planRuns } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
 import { playPlan, selectChecksForNode } from '../judge/play.ts';
 import { sanitizeLine } from '../report/sanitize.ts';
-import { JsonNode } from '../sandbox/json-node.ts';
+import { JsonNode } from '../../student-code/json-node.ts';
 import type { TestSubject } from './test-run.ts';
 
 /** A run that misses a goal, breaks a check, or has a node that throws. */

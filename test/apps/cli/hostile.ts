@@ -89,7 +89,7 @@ export const hostileFileCode: Readonly<Record<string, string>> = {
   package: "import ts from 'typescript'; void ts;",
   'module of Node': "import { writeFileSync } from 'node:fs'; writeFileSync('escaped', '');",
   solution: "export { voting as default } from './voting.ts';",
-  compiler: "import { typeCheck } from '../../lib/grader/sandbox/type-check.ts'; void typeCheck;",
+  compiler: "import { typeCheck } from '../../lib/type-check/type-check.ts'; void typeCheck;",
   'file of the system': "import passwords from '../../../../etc/passwd'; void passwords;",
   'hidden leader':
     "let leader = ''; export const lead = (id: string) => (leader ||= id) === id;\nthrow new Error(String(lead('A')));",

@@ -5,7 +5,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { killProcessTree } from '../../../lib/grader/sandbox/command.ts';
+import { killProcessTree } from '../../../lib/grader/child-process/command.ts';
 import { v8Flags } from '../../../tools/test-processes.ts';
 
 /**

@@ -14,7 +14,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { assessNode } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
-import { findTypeMistakes } from '../../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../../lib/type-check/type-mistakes.ts';
 import { settleForSafeNode } from '../../../lib/grader/score/attack-credit.ts';
 import { readPackageFile } from '../../../lib/root.ts';
 import { createInProcessWorkers } from '../../apps/cli/in-process.ts';

@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { record, render } from '../../../apps/api/traces.ts';
-import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { normalizeTrace } from '../../../lib/trace/readable.ts';
 import { readTrace } from '../../../lib/trace/files.ts';

@@ -16,7 +16,7 @@ import {
 import { listImportedPaths } from '../../../../lib/exercise/module-outline.ts';
 import type { SourceText } from '../../../../lib/exercise/merge-sources.ts';
 import { fillTodos } from '../../../../lib/exercise/merge-sources.ts';
-import type { MappedFile, SourceMap } from '../../../../lib/grader/sandbox/stack-locations.ts';
+import type { MappedFile, SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import type { EarlierExerciseFiles } from './earlier-exercises.ts';
 
 export interface BrowserBundle {
@@ -34,7 +34,7 @@ interface CompiledModule {
 }
 
 /** The module that answers the grader's requests inside the sandbox. */
-const runtimePath = 'lib/grader/sandbox/guest-runtime';
+const runtimePath = 'lib/student-code/guest-runtime';
 
 /** The latest compilation of each module path. */
 const cache = new Map<string, CompiledModule>();

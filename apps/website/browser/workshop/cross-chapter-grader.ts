@@ -18,7 +18,7 @@ import {
   findFaultyExercise,
 } from '../../../../lib/exercise/faulty-exercise.ts';
 import type { EarlierExerciseSource } from '../../../../lib/exercise/imports.ts';
-import { LimitError, ProgramError } from '../../../../lib/grader/sandbox/errors.ts';
+import { LimitError, ProgramError } from '../../../../lib/student-code/errors.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { readStorage } from '../platform/storage.ts';
 import type { BrowserBundle } from './bundler.ts';

@@ -3,7 +3,7 @@
 
 import type { Entry } from '@zip.js/zip.js';
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js';
-import { createSideFolderMatcher } from '../../../../lib/side-folders.ts';
+import { createSideFolderMatcher } from '../../../../lib/student-code/side-folders.ts';
 import type { WorkshopTexts } from './exercise-files.ts';
 import {
   readExerciseCode,

@@ -22,7 +22,7 @@ import {
 import { Printout, collectPrintedLines } from '../../../../lib/grader/diagnose/printed-output.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
-import type { SourceMap } from '../../../../lib/grader/sandbox/stack-locations.ts';
+import type { SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { EarlierExerciseFiles } from './earlier-exercises.ts';
 import { editorFileName, buildSourceWithEarlierExercises } from './earlier-exercises.ts';

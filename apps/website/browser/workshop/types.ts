@@ -8,9 +8,9 @@ import type {
   SourceText,
   TextsByPath,
 } from '../../../../lib/exercise/merge-sources.ts';
-import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import { explainCompilerErrors } from '../../../../lib/grader/compiler-errors/mistakes.ts';
-import { findUnknownFields } from '../../../../lib/grader/compiler-errors/unknown-fields.ts';
+import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
+import { explainCompilerErrors } from '../../../../lib/type-check/advice/mistakes.ts';
+import { findUnknownFields } from '../../../../lib/type-check/advice/unknown-fields.ts';
 import type { Completion } from './completions.ts';
 import { listCompletionsAt, collectIdentifiers } from './completions.ts';
 import type { EarlierExerciseFiles } from './earlier-exercises.ts';

@@ -3,7 +3,7 @@
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
-import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { onStorageChange } from '../platform/storage.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { ExerciseChecker } from './checker.ts';

@@ -7,7 +7,7 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Authorship } from '../../../../lib/exercise/authorship.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { computeExerciseStatus } from '../../../../lib/grader/exercise-status.ts';
 import type { GradingState } from './grading-state.ts';
 import { buildGradingFacts } from './grading-state.ts';

@@ -5,7 +5,7 @@ import test from 'tape';
 import { record } from '../../../../apps/api/traces.ts';
 import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { pythonWith } from '../../../plain/python.ts';

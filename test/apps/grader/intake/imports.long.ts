@@ -8,8 +8,8 @@ import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies
 import { buildOnEarlierExercises } from '../../../../apps/grader/submission/earlier-exercises.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
-import { linkSubmittedSource } from '../../../../lib/grader/sandbox/submitted.ts';
-import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
+import { linkSubmittedSource } from '../../../../lib/student-code/submitted.ts';
+import { typeCheck } from '../../../../lib/type-check/type-check.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';

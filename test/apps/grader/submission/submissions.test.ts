@@ -12,7 +12,7 @@ import {
   openSubmissionInFolder,
   exerciseTextOf,
 } from '../../../../apps/grader/submission/submissions.ts';
-import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
+import { typeCheck } from '../../../../lib/type-check/type-check.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';

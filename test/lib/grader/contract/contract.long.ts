@@ -10,7 +10,7 @@ import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { logOf } from '../../../../lib/node/log.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import figure2 from '../../../plain/figure-2.ts';

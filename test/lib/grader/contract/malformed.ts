@@ -14,8 +14,8 @@ import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { inside } from '../../../../lib/grader/sandbox/guest-runtime.ts';
-import { JsonNode } from '../../../../lib/grader/sandbox/json-node.ts';
+import { inside } from '../../../../lib/student-code/guest-runtime.ts';
+import { JsonNode } from '../../../../lib/student-code/json-node.ts';
 
 const assignments = [
   '01-roles',

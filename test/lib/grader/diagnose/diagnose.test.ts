@@ -9,7 +9,7 @@ import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.t
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
-import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
+import { LimitError } from '../../../../lib/student-code/errors.ts';
 import { runActs, shortenViolatingRun } from '../../../../lib/search/shorten.ts';
 import { together } from '../../../bugs/together.ts';
 import { longTest } from '../../../tiers.ts';

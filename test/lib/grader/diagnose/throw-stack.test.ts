@@ -10,8 +10,8 @@ import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { ProgramEnded } from '../../../../lib/grader/sandbox/process.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { ProgramEnded } from '../../../../lib/grader/child-process/process.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';

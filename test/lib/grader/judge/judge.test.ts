@@ -9,7 +9,7 @@ import { unsafe } from '../../../../lib/checks/stakes.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
-import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
+import { LimitError } from '../../../../lib/student-code/errors.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { createPrecheckMemory, Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';

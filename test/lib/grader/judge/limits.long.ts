@@ -10,7 +10,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { packageRoot } from '../../../../lib/root.ts';

@@ -8,7 +8,7 @@ import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.t
 import { Run } from '../../../../lib/cluster/run.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
-import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
+import { DirectNode } from '../../../../lib/grader/in-process/direct-node.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';

@@ -6,7 +6,7 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { markResultsUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
-import { ThrownError } from '../../../../lib/grader/sandbox/errors.ts';
+import { ThrownError } from '../../../../lib/student-code/errors.ts';
 import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
 import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
 

@@ -1,8 +1,8 @@
 // The grader runs a node in another language as a process, and limits its time. This helper fakes
 // that process and the clock, so that tests of the limits neither start a program nor wait.
 
-import { inside } from '../../../../lib/grader/sandbox/guest-runtime.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
+import { inside } from '../../../../lib/student-code/guest-runtime.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 /**

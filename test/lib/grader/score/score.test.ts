@@ -11,7 +11,7 @@ import {
   findPaperFailureReason,
   findSafetyFailureReason,
 } from '../../../../lib/grader/score/score.ts';
-import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
+import { LimitError } from '../../../../lib/student-code/errors.ts';
 import {
   assignment,
   departure,

@@ -14,7 +14,7 @@ import { chapter as paxos } from '../../../../../chapters/12-paxos/teaching/chap
 import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
-import { typeCheck } from '../../../../../lib/grader/sandbox/type-check.ts';
+import { typeCheck } from '../../../../../lib/type-check/type-check.ts';
 import { solutionText, fillInRules } from '../../../cli/solutions.ts';
 import {
   waitForPart,

@@ -5,13 +5,13 @@
 
 import { dirname, join, posix } from 'node:path';
 import ts from 'typescript';
-import { buildProblemAtLine } from '../compiler-errors/problem-at-line.ts';
-import type { CompilerErrorKind } from '../compiler-errors/mistakes.ts';
-import { explainCompilerErrors } from '../compiler-errors/mistakes.ts';
-import { findUnknownFields } from '../compiler-errors/unknown-fields.ts';
-import type { Problem } from '../../exercise/problem.ts';
-import type { SubmissionFile, SubmittedProgram } from './submitted.ts';
-import { isJavaScript } from './submitted.ts';
+import { buildProblemAtLine } from './advice/problem-at-line.ts';
+import type { CompilerErrorKind } from './advice/mistakes.ts';
+import { explainCompilerErrors } from './advice/mistakes.ts';
+import { findUnknownFields } from './advice/unknown-fields.ts';
+import type { Problem } from '../exercise/problem.ts';
+import type { SubmissionFile, SubmittedProgram } from '../student-code/submitted.ts';
+import { isJavaScript } from '../student-code/submitted.ts';
 import {
   submissionCompilerOptions,
   resolveAllowedImport,

@@ -9,12 +9,12 @@ import type { Context } from 'node:vm';
 import { GapError } from '../../exercise/todo.ts';
 import type { NodeEvent, NodeId, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
-import { LimitError } from './errors.ts';
-import type { JsonStepFunction } from './guest-runtime.ts';
-import type { NodeOutput, NodeRequest } from './json-node.ts';
-import { JsonNode } from './json-node.ts';
-import type { PrintListener } from './sandbox.ts';
-import { consoleShim, buildSandboxScript } from './script.ts';
+import { LimitError } from '../../student-code/errors.ts';
+import type { JsonStepFunction } from '../../student-code/guest-runtime.ts';
+import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
+import { JsonNode } from '../../student-code/json-node.ts';
+import type { PrintListener } from '../sandbox/sandbox.ts';
+import { consoleShim, buildSandboxScript } from '../sandbox/script.ts';
 
 /**
  * Wraps each call into the program. Nothing here can end an endless loop, so the wrapper lets

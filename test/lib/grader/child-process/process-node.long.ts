@@ -6,9 +6,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
-import { ContractError } from '../../../../lib/grader/sandbox/errors.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
+import { ContractError } from '../../../../lib/student-code/errors.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
+import { spawnWithPipes } from '../../../../lib/grader/child-process/process.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const folder = createFolderWith({});

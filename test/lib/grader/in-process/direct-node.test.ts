@@ -4,7 +4,7 @@
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { DirectNode } from '../../../../lib/grader/sandbox/direct-node.ts';
+import { DirectNode } from '../../../../lib/grader/in-process/direct-node.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';

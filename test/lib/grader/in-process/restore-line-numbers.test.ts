@@ -2,7 +2,7 @@
 
 import { transformSync } from 'esbuild';
 import test from 'tape';
-import { restoreLineNumbers } from '../../../../lib/grader/sandbox/restore-line-numbers.ts';
+import { restoreLineNumbers } from '../../../../lib/grader/in-process/restore-line-numbers.ts';
 
 test('a statement keeps its line, also above an import that the compiler moves to the top', (t) => {
   const source = [

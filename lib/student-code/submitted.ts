@@ -7,15 +7,15 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { StudentSource } from '../../exercise/earlier-exercises.ts';
-import { linkStudentSource } from '../../exercise/earlier-exercises.ts';
-import type { EarlierExerciseSource, NamedSourceFile } from '../../exercise/imports.ts';
+import type { StudentSource } from '../exercise/earlier-exercises.ts';
+import { linkStudentSource } from '../exercise/earlier-exercises.ts';
+import type { EarlierExerciseSource, NamedSourceFile } from '../exercise/imports.ts';
 import {
   findEarlierExerciseFile,
   toNamesakePath,
   resolveImportPath,
-} from '../../exercise/imports.ts';
-import { resolvePackageSource, readPackageFile } from '../../root.ts';
+} from '../exercise/imports.ts';
+import { resolvePackageSource, readPackageFile } from '../root.ts';
 import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */

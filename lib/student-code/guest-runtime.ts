@@ -2,11 +2,11 @@
 // strings with the sandbox, so this file parses each request, calls the student's node, and returns
 // the result or the error as JSON. json-node.ts is the host's side of this exchange.
 
-import { GapError } from '../../exercise/todo.ts';
-import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../node/contract.ts';
-import { nodeIn } from '../../node/exports.ts';
-import { Log } from '../../node/log.ts';
-import { byRule } from '../../rules/by-rule.ts';
+import { GapError } from '../exercise/todo.ts';
+import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../node/contract.ts';
+import { nodeIn } from '../node/exports.ts';
+import { Log } from '../node/log.ts';
+import { byRule } from '../rules/by-rule.ts';
 
 /** What the host wants, if not an ordinary step. */
 export type StepMode =

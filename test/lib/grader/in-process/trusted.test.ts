@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { Client } from '../../../../apps/database/client.ts';
 import { Log } from '../../../../lib/node/log.ts';
-import { loadTrusted } from '../../../../lib/grader/sandbox/trusted.ts';
+import { loadTrusted } from '../../../../lib/grader/in-process/trusted.ts';
 import { scratchFolder } from '../../../apps/stress/command.ts';
 
 test('each kind of public import path gives a trusted file the same object that we use', async (t) => {

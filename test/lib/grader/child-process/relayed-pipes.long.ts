@@ -11,9 +11,9 @@ import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import test from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
-import { splitCommand } from '../../../../lib/grader/sandbox/command.ts';
-import { spawnWithPipes, ProgramProcess } from '../../../../lib/grader/sandbox/process.ts';
-import { RelayedPipes } from '../../../../lib/grader/sandbox/relayed-pipes.ts';
+import { splitCommand } from '../../../../lib/grader/child-process/command.ts';
+import { spawnWithPipes, ProgramProcess } from '../../../../lib/grader/child-process/process.ts';
+import { RelayedPipes } from '../../../../lib/grader/child-process/relayed-pipes.ts';
 
 // The name has characters that need care in a shell command.
 const folder = mkdtempSync(join(tmpdir(), "Zoë's Uni & Co "));

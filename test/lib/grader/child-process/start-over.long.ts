@@ -9,8 +9,8 @@ import { inferProgramFlags } from '../../../../apps/grader/capstone.ts';
 import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
+import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
+import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/child-process/process.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
@@ -318,7 +318,7 @@ test(
       // A warning begins like "raft.py:2: SyntaxWarning", or DeprecationWarning before Python 3.12.
       return stderr.match(/\w+\.py(?=:\d+: \w+Warning)/g);
     };
-    const loopScript = require.resolve('../../../../lib/grader/sandbox/start-over.py');
+    const loopScript = require.resolve('../../../../lib/grader/child-process/start-over.py');
 
     const afterPlainStart = listFilesWithWarnings('raft.py');
     const inLoop = listFilesWithWarnings(loopScript, 'raft.py');

@@ -3,12 +3,12 @@
 // answer. Each way in which the exchange can fail has an error class, with a message for the
 // student.
 
-import { ThrownError } from './errors.ts';
+import { ThrownError } from '../../student-code/errors.ts';
 import { NamedPipes } from './named-pipes.ts';
-import { selectFramesInFolder } from './own-frames.ts';
+import { selectFramesInFolder } from '../../student-code/own-frames.ts';
 import type { LaunchOptions, Pipes, SystemLimits } from './pipes.ts';
 import { maxOutputBytes } from './pipes.ts';
-import { parseCrash } from './stack-locations.ts';
+import { parseCrash } from '../../student-code/stack-locations.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
 import { restartLoopMarker } from './start-over.ts';
 

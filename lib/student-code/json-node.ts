@@ -5,7 +5,7 @@
 //
 // `$private` is a field of the state in which a node may keep data that the grader doesn't judge.
 
-import { GapError } from '../../exercise/todo.ts';
+import { GapError } from '../exercise/todo.ts';
 import type {
   NodeEvent,
   NodeId,
@@ -13,12 +13,12 @@ import type {
   RaftNode,
   Saved,
   StepResult,
-} from '../../node/contract.ts';
-import { publicPart } from '../../node/contract.ts';
-import type { PlainLog } from '../../node/log.ts';
-import { Log } from '../../node/log.ts';
-import type { ByRule } from '../../rules/by-rule.ts';
-import { byRule } from '../../rules/by-rule.ts';
+} from '../node/contract.ts';
+import { publicPart } from '../node/contract.ts';
+import type { PlainLog } from '../node/log.ts';
+import { Log } from '../node/log.ts';
+import type { ByRule } from '../rules/by-rule.ts';
+import { byRule } from '../rules/by-rule.ts';
 import type { ProgramCrash, SourceLocation } from './errors.ts';
 import { ContractError, LimitError, formatOverLimit, ThrownError } from './errors.ts';
 import type { StepMode } from './guest-runtime.ts';

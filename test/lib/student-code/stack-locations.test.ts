@@ -3,9 +3,9 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { selectFramesInFolder } from '../../../../lib/grader/sandbox/own-frames.ts';
-import { parseCrash } from '../../../../lib/grader/sandbox/stack-locations.ts';
-import { createFolderWith } from '../../../apps/grader/handed-in.ts';
+import { selectFramesInFolder } from '../../../lib/student-code/own-frames.ts';
+import { parseCrash } from '../../../lib/student-code/stack-locations.ts';
+import { createFolderWith } from '../../apps/grader/handed-in.ts';
 
 /** The submission. A stack frame counts as the student's only if its file is in here. */
 const folder = createFolderWith({

@@ -7,7 +7,7 @@
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { triageTypeErrors } from '../../../../lib/grader/exercise-status.ts';
-import { findTypeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../../../lib/type-check/type-mistakes.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 

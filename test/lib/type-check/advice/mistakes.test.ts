@@ -7,7 +7,7 @@ import test from 'tape';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { findTypeMistakes } from '../../../../lib/grader/sandbox/type-mistakes.ts';
+import { findTypeMistakes } from '../../../../lib/type-check/type-mistakes.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';

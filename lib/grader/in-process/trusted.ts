@@ -10,8 +10,8 @@ import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
 import { packageRoot, resolveRuntimeFile, resolvePackageSource } from '../../root.ts';
 import { decodeSavedText, stripMarkdownFence } from '../../saved-text.ts';
-import { ProgramError } from './errors.ts';
-import { toProgramError } from './bundle.ts';
+import { ProgramError } from '../../student-code/errors.ts';
+import { toProgramError } from '../sandbox/bundle.ts';
 import { resolvePackageImport } from '../../exercise/imports.ts';
 
 /** The undocumented method with which Node.js runs the text of a CommonJS module. */

@@ -9,9 +9,9 @@ import { canonical, differences, isRecord } from '../../node/canonical.ts';
 import { compareEffects } from '../../chapter/compare-effects.ts';
 import type { NodeAnswer } from '../../trace/trace.gen.ts';
 import { describeEffect, formatValue } from '../../trace/format-values.ts';
-import { ContractError, LimitError, maxStepsOutOfMemory } from './errors.ts';
-import type { NodeOutput, NodeRequest } from './json-node.ts';
-import { isObject, JsonNode, encodeNodeRequest } from './json-node.ts';
+import { ContractError, LimitError, maxStepsOutOfMemory } from '../../student-code/errors.ts';
+import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
+import { isObject, JsonNode, encodeNodeRequest } from '../../student-code/json-node.ts';
 import type { LaunchOptions, SystemLimits } from './pipes.ts';
 import {
   spawnWithPipes,

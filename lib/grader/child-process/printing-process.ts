@@ -3,9 +3,9 @@
 // and passes on what each step prints to standard error.
 
 import type { NodeId } from '../../node/contract.ts';
-import type { NodeOutput, NodeRequest } from './json-node.ts';
-import { encodeNodeRequest, JsonNode } from './json-node.ts';
-import { parseCrash } from './stack-locations.ts';
+import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
+import { encodeNodeRequest, JsonNode } from '../../student-code/json-node.ts';
+import { parseCrash } from '../../student-code/stack-locations.ts';
 import type { ExternalProgram } from './process-node.ts';
 import { defaultProcessLimits } from './process-node.ts';
 import { ProgramProcess, ProgramEnded } from './process.ts';

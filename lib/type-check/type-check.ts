@@ -1,8 +1,8 @@
 // Type-checks a submission. The TypeScript compiler is slow to load, so this file imports it
 // (through type-mistakes.ts) only once there are types to check.
 
-import type { SubmittedProgram } from './submitted.ts';
-import { requireSubmissionFile, isJavaScript } from './submitted.ts';
+import type { SubmittedProgram } from '../student-code/submitted.ts';
+import { requireSubmissionFile, isJavaScript } from '../student-code/submitted.ts';
 import type { TypeMistake } from './type-mistakes.ts';
 
 export type { TypeMistake };

@@ -3,13 +3,13 @@
 
 import { join, relative } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
-import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
-import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
-import { chapterNamed } from '../../../support.ts';
-import { solutionText } from '../../../apps/cli/solutions.ts';
-import { createFolderWith } from '../../../apps/grader/handed-in.ts';
-import { longTest } from '../../../tiers.ts';
+import { packageRoot } from '../../../lib/root.ts';
+import { typeCheck } from '../../../lib/type-check/type-check.ts';
+import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
+import { chapterNamed } from '../../support.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
+import { createFolderWith } from '../../apps/grader/handed-in.ts';
+import { longTest } from '../../tiers.ts';
 
 const chapter = chapterNamed('03-voting');
 const solution = solutionText(chapter);

@@ -13,7 +13,7 @@ export const restartLoopMarker = '\x1e';
 
 /** Python is slow to start, so its loop forks instead. Both arguments go to the shell as is. */
 export const buildPythonRestartLoop = (python: string, file: string): string =>
-  `${python} ${quoteForShell(join(packageRoot, 'lib/grader/sandbox/start-over.py'))} ${file}`;
+  `${python} ${quoteForShell(join(packageRoot, 'lib/grader/child-process/start-over.py'))} ${file}`;
 
 /**
  * The loop for a compiled program, which a shell starts much faster than Node.js can. The inner

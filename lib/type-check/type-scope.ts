@@ -2,9 +2,9 @@
 // disk that it may read, and the files that a student's imports resolve to.
 
 import { join } from 'node:path';
-import { ProgramError } from './errors.ts';
-import type { SubmittedProgram } from './submitted.ts';
-import { resolveSubmissionImport } from './submitted.ts';
+import { ProgramError } from '../student-code/errors.ts';
+import type { SubmittedProgram } from '../student-code/submitted.ts';
+import { resolveSubmissionImport } from '../student-code/submitted.ts';
 
 /**
  * Written as in a tsconfig.json. Students get the standard `strict`, and not our stricter rules.
