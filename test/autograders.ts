@@ -17,7 +17,7 @@ import {
 import { join } from 'node:path';
 import type { Test } from 'tape';
 import { parse } from 'yaml';
-import { listFilesRecursively } from '../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../apps/generate/walkthroughs/files.ts';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { forgetfulVoterSource } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';

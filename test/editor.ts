@@ -6,7 +6,7 @@ import type { Test } from 'tape';
 import {
   readChapterRuleFiles,
   classifySolutionExports,
-} from '../apps/grader/exercises/exercises.ts';
+} from '../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';

@@ -6,7 +6,7 @@ import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
+import { etcdTraceFile } from '../apps/generate/walkthroughs/etcd-page.ts';
 import { packageRoot } from '../lib/root.ts';
 import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { formatTraceUnchecked } from '../lib/trace/format.ts';

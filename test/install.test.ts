@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
 import { parse } from 'yaml';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';

@@ -6,12 +6,12 @@
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { format } from 'oxfmt';
-import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
+import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
-import { generateBugHuntSource } from '../apps/grader/exercises/bug-hunts.ts';
-import { isExerciseBegun, generateExerciseSource } from '../apps/grader/exercises/exercises.ts';
-import { generateFinishedRulesSource } from '../apps/grader/exercises/finished-rules.ts';
-import { listExerciseApiEntries } from '../apps/grader/exercises/exercise-api.ts';
+import { generateBugHuntSource } from '../apps/generate/exercises/bug-hunts.ts';
+import { isExerciseBegun, generateExerciseSource } from '../apps/generate/exercises/exercises.ts';
+import { generateFinishedRulesSource } from '../apps/generate/exercises/finished-rules.ts';
+import { listExerciseApiEntries } from '../apps/generate/exercises/exercise-api.ts';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { bugFile, exerciseFile, finishedFile } from '../lib/chapter/files.ts';
 

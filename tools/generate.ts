@@ -10,8 +10,8 @@ import { writeAtomically } from '../lib/trace/files.ts';
 import { createCommand, runAsMain } from '../lib/terminal/flags.ts';
 import { listEditedRuleFiles } from '../lib/edited-rules.ts';
 import { packageRoot } from '../lib/root.ts';
-import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
-import { readProjectFileIfExists } from '../apps/website/markdown/files.ts';
+import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
+import { readProjectFileIfExists } from '../apps/generate/walkthroughs/files.ts';
 
 /**
  * The generators run in this order, because a kind may be made from the files of earlier kinds. For
@@ -21,17 +21,17 @@ export const kinds = {
   types: async () => (await import('./types.ts')).generateTypeFiles(),
   exercises: async () => (await import('./exercises.ts')).generateExerciseFiles(),
   myths: async () =>
-    (await import('../apps/website/markdown/myth-traces.ts')).generateMythTraceFiles(),
+    (await import('../apps/generate/walkthroughs/myth-traces.ts')).generateMythTraceFiles(),
   harm: async () => (await import('./harm.ts')).generateHarmFiles(),
   points: async () => (await import('../apps/grader/course/points.ts')).generatePointsFiles(),
   zoo: async () => (await import('./zoo-results.ts')).generateZooPage(),
   suites: async () => (await import('./suites.ts')).generateSuiteFiles(),
   'what-breaks': async () =>
-    (await import('../apps/website/markdown/known-findings.ts')).generateWhatBreaksData(),
+    (await import('../apps/generate/walkthroughs/known-findings.ts')).generateWhatBreaksData(),
   programs: async () =>
-    (await import('../apps/website/markdown/one-file.ts')).generateSingleFileRafts(),
+    (await import('../apps/generate/walkthroughs/one-file.ts')).generateSingleFileRafts(),
   pages: async () =>
-    (await import('../apps/website/markdown/walkthroughs.ts')).generateWalkthroughFiles(),
+    (await import('../apps/generate/walkthroughs/walkthroughs.ts')).generateWalkthroughFiles(),
   samples: async () => (await import('./samples.ts')).generateSampleFiles(),
 } satisfies Record<string, () => Promise<GeneratedFiles>>;
 

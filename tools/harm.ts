@@ -8,14 +8,14 @@ import type { Property, Violation } from '../lib/checks/property.ts';
 import { describeViolationFacts } from '../lib/checks/property.ts';
 import { harmPagePathOf, harmRunNameOf } from '../lib/checks/stakes.ts';
 import { dropFiredRulesIfDifferent } from '../lib/grader/render/trace.ts';
-import { lessonLink, pathBetween, ruleLink } from '../apps/website/markdown/links.ts';
+import { lessonLink, pathBetween, ruleLink } from '../apps/generate/walkthroughs/links.ts';
 import { parseChapterNumber } from '../lib/chapter/files.ts';
-import type { PageFiles } from '../apps/website/markdown/run-page.ts';
+import type { PageFiles } from '../apps/generate/walkthroughs/run-page.ts';
 import {
   renderTerminalCommand,
   stepThroughHeading,
   assembleWalkthroughFiles,
-} from '../apps/website/markdown/run-page.ts';
+} from '../apps/generate/walkthroughs/run-page.ts';
 import { listTraceMoments } from '../lib/presentation/moment/moment.ts';
 import { listNotableEventsAfter } from '../lib/presentation/narrator/events.ts';
 import { deriveTurningPoints } from '../lib/presentation/narrator/turning-points.ts';
@@ -31,8 +31,8 @@ import { joinLineBlocks, list } from '../lib/trace/format-values.ts';
 import type { Harm } from '../test/bugs/harm/harm.ts';
 import { guaranteesOf, violationsIn } from '../test/bugs/harm/harm.ts';
 import { harms } from '../test/bugs/harm/harms.ts';
-import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
-import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
+import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
+import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
 
 const harmFolder = 'traces/harm/';
 const indexFile = `${harmFolder}README.md`;

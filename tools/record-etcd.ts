@@ -4,7 +4,7 @@
 // the adapter as starters/etcd/README.md says, and then run: npx tsx tools/record-etcd.ts
 
 import { join } from 'node:path';
-import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
+import { etcdTraceFile } from '../apps/generate/walkthroughs/etcd-page.ts';
 import { stateMachineSafety } from '../lib/checks/properties/log.ts';
 import type { Run } from '../lib/cluster/run.ts';
 import { packageRoot } from '../lib/root.ts';

@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
+import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { loadChapterByName, parseChapterName } from '../apps/cli/common/chapter-names.ts';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
 import { createStepperView } from '../lib/stepper/keys.ts';

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { createCommand, runAsMain, UsageError } from '../lib/terminal/flags.ts';
-import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
 import { ProgressLine } from '../lib/terminal/progress-line.ts';
 import type { Shard, TestJob, Tier } from './test-files.ts';
 import { formatShard, inShard, jobsFor, parseShard, tiers } from './test-files.ts';

@@ -8,7 +8,7 @@ import Ajv2020 from 'ajv/dist/2020.js';
 import standaloneCode from 'ajv/dist/standalone/index.js';
 import { compile } from 'json-schema-to-typescript';
 import { format } from 'oxfmt';
-import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
+import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { packageRoot } from '../lib/root.ts';
 
 const schemaFiles = ['trace.schema.json', 'protocol.schema.json'];

@@ -200,7 +200,7 @@ async function loadSandbox(chapter: Chapter, submission: Submission) {
       loaded: submitted,
     };
   }
-  const { fillInExercise } = await import('./exercises/exercises.ts');
+  const { fillInExercise } = await import('../generate/exercises/exercises.ts');
   const { text, unwritten } = fillInExercise(chapter, written);
   const loaded = withExerciseText(submitted, text);
   return { sandbox: await requireSubmittedNode(loaded, submission.title), unwritten, loaded };

@@ -1,6 +1,6 @@
 // Rearranges the TypeScript source of a chapter's rules, one top-level statement at a time.
 //
-// apps/grader/exercises uses it to generate the exercises from our solutions. The grader and the
+// apps/generate/exercises uses it to generate the exercises from our solutions. The grader and the
 // website's editor use it to complete a half-finished exercise, so that the rules which a student
 // has written so far can run. Because of the editor, this file must also work in a browser.
 

@@ -1,7 +1,7 @@
 // Faulty exercises as a student would hand them in, each kept as a few edits of our solution.
 
 import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
-import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../apps/generate/exercises/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { DirectNode } from '../../lib/grader/in-process/direct-node.ts';
 import { bundleSubmission } from '../../lib/grader/sandbox/bundle.ts';

@@ -5,7 +5,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
-import { listMarkdownPages } from '../../apps/website/markdown/files.ts';
+import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { runCliIn } from '../apps/cli/short-gradings.ts';
 import { solutionText } from '../apps/cli/solutions.ts';

@@ -4,7 +4,7 @@
 
 import { SaxesParser } from 'saxes';
 import test from 'tape';
-import { listMarkdownPages } from '../../apps/website/markdown/files.ts';
+import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { readPackageFile } from '../../lib/root.ts';

@@ -10,7 +10,7 @@ import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
 import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
 import { parseMythRun } from '../../apps/website/browser/run/myth.ts';
 import { parseLiveRun } from '../../apps/website/browser/run/open-trace.ts';
-import { mythTraceFile } from '../../apps/website/markdown/myth-pages.ts';
+import { mythTraceFile } from '../../apps/generate/walkthroughs/myth-pages.ts';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { buildPassingResult } from '../../lib/grader/report/results.ts';

@@ -6,13 +6,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { command as init } from '../../apps/cli/init/init.ts';
-import { listFilesRecursively } from '../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../apps/generate/walkthroughs/files.ts';
 import {
   raftDiffFile,
   hasSingleFileRaft,
   singleFileRaftPath,
   protocolFile,
-} from '../../apps/website/markdown/links.ts';
+} from '../../apps/generate/walkthroughs/links.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
 import { findReplayMismatch } from '../../lib/chapter/replay.ts';

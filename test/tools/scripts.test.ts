@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { readPackageFile } from '../../lib/root.ts';
-import { listProjectFilesIn } from '../../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../../apps/generate/walkthroughs/files.ts';
 import { tiers } from '../../tools/test-files.ts';
 import { triedElsewhere, tries } from './scripts.ts';
 

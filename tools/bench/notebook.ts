@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
 import { chapter as voting } from '../../chapters/03-voting/teaching/chapter.ts';
 import { startBrowser } from '../browser.ts';
-import { buildReferenceRuleSource } from '../../apps/grader/exercises/exercises.ts';
+import { buildReferenceRuleSource } from '../../apps/generate/exercises/exercises.ts';
 import { serveSiteFolder } from '../../apps/cli/notebook.ts';
 import { buildSite } from '../../apps/website/html/site.ts';
 import { inScratchFolder, median } from './support.ts';

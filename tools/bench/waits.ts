@@ -12,7 +12,7 @@ import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
 import {
   buildReferenceRuleSource,
   readMergedSolution,
-} from '../../apps/grader/exercises/exercises.ts';
+} from '../../apps/generate/exercises/exercises.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import { startBrowser } from '../browser.ts';

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
-import { readMergedSolution } from '../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../apps/generate/exercises/exercises.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { writeExercise } from '../../test/chapters/attacks/student.ts';

@@ -24,7 +24,7 @@ import type { ProtocolNode } from '../../../lib/rules/node.ts';
 import { nodeFromRules } from '../../../lib/rules/node.ts';
 import type { Protocol } from '../../../lib/rules/rule.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
-import { fillInExercise } from '../exercises/exercises.ts';
+import { fillInExercise } from '../../generate/exercises/exercises.ts';
 import { openSubmissionAtPath, allowReferenceRuleImports } from '../submission/submissions.ts';
 
 type Stops = Record<keyof RaftNode, unknown[]>;

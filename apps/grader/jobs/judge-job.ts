@@ -209,7 +209,7 @@ async function gradeScript(
   if (!hasGap || gapCount === 0) return { results, passed };
 
   // A run has reached a `todo`. Our rules help only if some gaps are filled, and some are not.
-  const { fillInExercise } = await import('../exercises/exercises.ts');
+  const { fillInExercise } = await import('../../generate/exercises/exercises.ts');
   const { text, unwritten } = fillInExercise(assignment, written);
   if (unwritten.length === 0 || unwritten.length === gapCount) return { results };
 

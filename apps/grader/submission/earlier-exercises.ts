@@ -141,7 +141,7 @@ async function readBegunExercise(
   // `written` is the student's text, and `text` is what runs, with our code in place of the todos.
   let text = written;
   if (findTodoLines(written).size > 0) {
-    const { fillInExercise } = await import('../exercises/exercises.ts');
+    const { fillInExercise } = await import('../../generate/exercises/exercises.ts');
     text = fillInExercise(chapter, written).text;
   }
   // All exercises are called exercise.ts, so the name for messages must include the folder.

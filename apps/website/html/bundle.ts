@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { build } from 'esbuild';
 import { packageRoot } from '../../../lib/root.ts';
-import { listFilesRecursively } from '../markdown/files.ts';
+import { listFilesRecursively } from '../../generate/walkthroughs/files.ts';
 
 /** The files with which a chapter imports its scripted runs, challenges, and exercise material. */
 const chapterExtrasPattern =

@@ -10,8 +10,8 @@ import { packageRoot, readPackageFile } from '../../../lib/root.ts';
 import { renderWalkthroughPictures } from '../../../lib/presentation/walkthrough/pictures.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';
-import { pathBetween } from '../markdown/links.ts';
-import { buildWalkthroughOptions } from '../markdown/run-page.ts';
+import { pathBetween } from '../../generate/walkthroughs/links.ts';
+import { buildWalkthroughOptions } from '../../generate/walkthroughs/run-page.ts';
 
 const phoneWidthPx = 360;
 

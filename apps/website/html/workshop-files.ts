@@ -5,10 +5,10 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { findRuleNote } from '../../grader/exercises/exercise-comments.ts';
-import { buildReferenceRuleSource } from '../../grader/exercises/exercises.ts';
-import { collectInheritedCode } from '../../grader/exercises/inherited.ts';
-import { listExerciseApiEntries } from '../../grader/exercises/exercise-api.ts';
+import { findRuleNote } from '../../generate/exercises/exercise-comments.ts';
+import { buildReferenceRuleSource } from '../../generate/exercises/exercises.ts';
+import { collectInheritedCode } from '../../generate/exercises/inherited.ts';
+import { listExerciseApiEntries } from '../../generate/exercises/exercise-api.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, TextsByPath } from '../../../lib/exercise/merge-sources.ts';
 import { readPackageFile } from '../../../lib/root.ts';

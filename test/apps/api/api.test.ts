@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import * as api from '../../../apps/api/index.ts';
-import { listProjectFilesIn } from '../../../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../../../apps/generate/walkthroughs/files.ts';
 import { readPackageFile } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { createEmptyFolder } from '../database/folders.ts';

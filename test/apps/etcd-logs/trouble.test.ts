@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { listFilesRecursively } from '../../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../../apps/generate/walkthroughs/files.ts';
 import { detectLogFileKind } from '../../../apps/etcd-logs/kinds.ts';
 import { toLineSource, describeServerLogs } from './logs.ts';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import GithubSlugger from 'github-slugger';
 import test from 'tape';
-import { listFilesRecursively } from '../../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../../apps/generate/walkthroughs/files.ts';
 import { findLessonHeading } from '../../../apps/stress/report/lessons.ts';
 import { openLogSource } from '../../../apps/cli/common/log-files.ts';
 import { judgeRecording } from '../../../apps/stress/judge/groups.ts';

@@ -2,7 +2,7 @@
 // only slower, so the grader gives it a note, and takes no points.
 
 import test from 'tape';
-import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../apps/generate/exercises/exercises.ts';
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { leaderSendsBeforeWriting } from '../../../lib/checks/properties/advisory.ts';
 import { Run } from '../../../lib/cluster/run.ts';

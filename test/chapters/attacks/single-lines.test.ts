@@ -3,7 +3,7 @@
 // attack can test, because a mistake in them is harmless, come already written in the exercise.
 
 import test from 'tape';
-import { readMergedSolution } from '../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../apps/generate/exercises/exercises.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
 import { readPackageFile } from '../../../lib/root.ts';

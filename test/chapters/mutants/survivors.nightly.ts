@@ -3,7 +3,7 @@
 // A new survivor that is really wrong needs a new attack (a scripted test of one rule) instead.
 
 import test from 'tape';
-import { fillInExercise } from '../../../apps/grader/exercises/exercises.ts';
+import { fillInExercise } from '../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
 import { tryInNextChapter } from '../../../apps/grader/next-chapter.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';

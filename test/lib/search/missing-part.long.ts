@@ -12,7 +12,7 @@ import {
 } from '../../../lib/search/missing-part.ts';
 import { runActs } from '../../../lib/search/shorten.ts';
 import { playTrial } from '../../../lib/trials/trial.ts';
-import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
+import { readKnownFindings } from '../../../apps/generate/walkthroughs/known-findings.ts';
 
 test("a finding's acts violate its property without the part, and nothing with it", (t) => {
   for (const chapter of chapters) {

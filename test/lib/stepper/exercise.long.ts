@@ -8,7 +8,7 @@ import test from 'tape';
 import {
   readMergedSolution,
   generateExerciseSource,
-} from '../../../apps/grader/exercises/exercises.ts';
+} from '../../../apps/generate/exercises/exercises.ts';
 import { loadOpeningFromFile } from '../../../apps/grader/student-runs.ts';
 import { hideExerciseSpoilers } from '../../../lib/stepper/exercise.ts';
 import { openStepper } from '../../../lib/stepper/open.ts';

@@ -2,7 +2,7 @@
 // every assignment, there must be a faulty node that fails it, in a run that our own node passes.
 
 import test from 'tape';
-import { readKnownFindings } from '../../../apps/website/markdown/known-findings.ts';
+import { readKnownFindings } from '../../../apps/generate/walkthroughs/known-findings.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';

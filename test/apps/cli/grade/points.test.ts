@@ -10,7 +10,7 @@ import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { computeScore } from '../../../../lib/grader/report/report.ts';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';

@@ -8,7 +8,7 @@ import test from 'tape';
 import {
   listFilesRecursively,
   listMarkdownPages,
-} from '../../../../apps/website/markdown/files.ts';
+} from '../../../../apps/generate/walkthroughs/files.ts';
 import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import type { GradingJob } from '../../../../apps/grader/jobs/job.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';

@@ -7,7 +7,7 @@ import test from 'tape';
 import {
   listFilesRecursively,
   listMarkdownPages,
-} from '../../../../apps/website/markdown/files.ts';
+} from '../../../../apps/generate/walkthroughs/files.ts';
 import { builtSite, repository } from '../built.ts';
 
 async function readSite() {

@@ -20,7 +20,7 @@ import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
-import { fillInExercise } from '../../../../apps/grader/exercises/exercises.ts';
+import { fillInExercise } from '../../../../apps/generate/exercises/exercises.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { loadExercise } from '../../../bugs/edited.ts';

@@ -14,7 +14,7 @@ import { listTurningPoints } from '../../../../lib/presentation/narrator/turning
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { quoteBehindBar, formatTextReport } from '../../../../lib/grader/report/text.ts';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';

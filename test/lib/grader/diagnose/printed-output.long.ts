@@ -3,7 +3,7 @@
 // could control a terminal replaced by U+FFFD.
 
 import test from 'tape';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';

@@ -3,7 +3,7 @@
 // Each submission is our solution to a chapter's exercise, with a few edits.
 
 import test from 'tape';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { createScriptRunner } from '../../../../apps/grader/jobs/runner.ts';
 import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';

@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { loadExercise, withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
 

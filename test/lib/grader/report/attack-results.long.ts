@@ -7,7 +7,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
-import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
+import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';

@@ -4,8 +4,8 @@
 // faint, a fold is one row for many steps, and a cross ends the arrow of a lost message.
 
 import test from 'tape';
-import { listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
-import { generateContradictionFiles } from '../../../../apps/website/markdown/contradiction.ts';
+import { listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
+import { generateContradictionFiles } from '../../../../apps/generate/walkthroughs/contradiction.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { crossClearancePx } from '../../../../lib/presentation/diagram/arrows.ts';

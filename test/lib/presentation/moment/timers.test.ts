@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { listFilesRecursively } from '../../../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../../../apps/generate/walkthroughs/files.ts';
 import { formatRunAddress, parseRunAddress } from '../../../../apps/website/browser/run/address.ts';
 import { createLiveRun, playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { positionAfterMove } from '../../../../apps/website/browser/run/moves.ts';

@@ -15,7 +15,7 @@ import {
 import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
 import { createLiveRun, playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { Simulation } from '../../../../apps/website/browser/playground/simulation.ts';
-import { drawLogsPictures } from '../../../../apps/website/markdown/pictures.ts';
+import { drawLogsPictures } from '../../../../apps/generate/walkthroughs/pictures.ts';
 import { chapterNamed, runNamed, traceOf } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 

@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { listFilesRecursively } from '../../../../apps/website/markdown/files.ts';
+import { listFilesRecursively } from '../../../../apps/generate/walkthroughs/files.ts';
 import { createLiveRun, playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { packageRoot } from '../../../../lib/root.ts';

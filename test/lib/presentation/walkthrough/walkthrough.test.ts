@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import '../../../../bin/refresh.js';
 import { properties, record, solution, writeWalkthrough } from '../../../../apps/api/index.ts';
-import { listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
+import { listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { listTraceMoments, markViolation } from '../../../../lib/presentation/moment/moment.ts';
 import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';

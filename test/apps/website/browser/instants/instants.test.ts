@@ -10,7 +10,7 @@ import {
   executeInInstantOrder,
   instantStride,
 } from '../../../../../apps/website/browser/instants/histories.ts';
-import { findClientContradiction } from '../../../../../apps/website/markdown/contradiction.ts';
+import { findClientContradiction } from '../../../../../apps/generate/walkthroughs/contradiction.ts';
 import { precedes } from '../../../../../lib/checks/operation.ts';
 import { findLinearization } from '../../../../../lib/checks/linearizability/search.ts';
 import { packageRoot } from '../../../../../lib/root.ts';

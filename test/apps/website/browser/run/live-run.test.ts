@@ -26,7 +26,7 @@ import {
   openRunLink,
   parseRunAddress,
 } from '../../../../../apps/website/browser/run/address.ts';
-import { readKnownFindings } from '../../../../../apps/website/markdown/known-findings.ts';
+import { readKnownFindings } from '../../../../../apps/generate/walkthroughs/known-findings.ts';
 import {
   buildBrokenRun,
   hasBrokenRun,

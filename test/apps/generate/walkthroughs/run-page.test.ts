@@ -5,11 +5,11 @@
 import { runInThisContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import test from 'tape';
-import { generateRunPageFiles } from '../../../../apps/website/markdown/run-page.ts';
+import { generateRunPageFiles } from '../../../../apps/generate/walkthroughs/run-page.ts';
 import {
   renderRunIndexPage,
   listScenariosInReadingOrder,
-} from '../../../../apps/website/markdown/run-index.ts';
+} from '../../../../apps/generate/walkthroughs/run-index.ts';
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';

@@ -6,9 +6,9 @@
 import test from 'tape';
 import { createSectionSearch } from '../../../../apps/website/browser/site-search/find-sections.ts';
 import { buildSiteSearchEntries } from '../../../../apps/website/html/site.ts';
-import { readKnownFindings } from '../../../../apps/website/markdown/known-findings.ts';
-import { safetyPage } from '../../../../apps/website/markdown/links.ts';
-import { readMythTrace } from '../../../../apps/website/markdown/myth-pages.ts';
+import { readKnownFindings } from '../../../../apps/generate/walkthroughs/known-findings.ts';
+import { safetyPage } from '../../../../apps/generate/walkthroughs/links.ts';
+import { readMythTrace } from '../../../../apps/generate/walkthroughs/myth-pages.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { analyzeLogPuzzle } from '../../../../lib/log-puzzles/analyze.ts';
 import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';

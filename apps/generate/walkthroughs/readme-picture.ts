@@ -11,7 +11,7 @@ import {
   drawScenePicture,
 } from '../../../lib/presentation/picture/picture.ts';
 import { group, text } from '../../../lib/presentation/picture/shapes.ts';
-import { buildBeginnerScene } from '../browser/stage/beginner-scene.ts';
+import { buildBeginnerScene } from '../../website/browser/stage/beginner-scene.ts';
 
 const width = 736;
 const captionPx = 44;

@@ -2,8 +2,8 @@
 // generated between the markers <!-- picture: … --> and <!-- /picture -->.
 
 import test from 'tape';
-import { listMarkdownPages } from '../../../../apps/website/markdown/files.ts';
-import { renderMainPicture } from '../../../../apps/website/markdown/pictures.ts';
+import { listMarkdownPages } from '../../../../apps/generate/walkthroughs/files.ts';
+import { renderMainPicture } from '../../../../apps/generate/walkthroughs/pictures.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { runNamed } from '../../../support.ts';
 

@@ -9,12 +9,12 @@ import {
   drawExampleHistory,
   computeHistoryHeight,
   historyStyle,
-} from '../browser/instants/drawing.ts';
+} from '../../website/browser/instants/drawing.ts';
 import {
   exampleHistories,
   describeInstantOrder,
   describePlacementVerdict,
-} from '../browser/instants/histories.ts';
+} from '../../website/browser/instants/histories.ts';
 import { instantsFile, pathBetween } from './links.ts';
 import type { LessonPicture } from './pictures.ts';
 import { siteColors, siteStyle } from './site-style.ts';

@@ -4,7 +4,7 @@
 
 import { posix } from 'node:path';
 import test from 'tape';
-import { listMarkdownPages, listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
+import { listMarkdownPages, listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 
 function readRun(file: string) {

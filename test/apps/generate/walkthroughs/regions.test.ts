@@ -2,8 +2,8 @@
 // markers, such as `<!-- rules -->` and `<!-- /rules -->`. The filler with that name writes it.
 
 import test from 'tape';
-import type { RegionFiller } from '../../../../apps/website/markdown/regions.ts';
-import { fillRegions } from '../../../../apps/website/markdown/regions.ts';
+import type { RegionFiller } from '../../../../apps/generate/walkthroughs/regions.ts';
+import { fillRegions } from '../../../../apps/generate/walkthroughs/regions.ts';
 
 const fillers: Record<string, RegionFiller> = {
   rules: () => ['one', 'two'],

@@ -4,7 +4,7 @@
 // is an action that runs after the inherited one.
 
 import test from 'tape';
-import { collectInheritedCode } from '../../../../apps/grader/exercises/inherited.ts';
+import { collectInheritedCode } from '../../../../apps/generate/exercises/inherited.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-plans.ts';
 import { isActionName } from '../../../../lib/exercise/blanks.ts';

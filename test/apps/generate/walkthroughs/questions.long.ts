@@ -3,7 +3,7 @@
 
 import { posix } from 'node:path';
 import test from 'tape';
-import { readProjectFileIfExists } from '../../../../apps/website/markdown/files.ts';
+import { readProjectFileIfExists } from '../../../../apps/generate/walkthroughs/files.ts';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
 import { buildSiteSearchEntries } from '../../../../apps/website/html/site.ts';
 import { readPackageFile } from '../../../../lib/root.ts';

@@ -16,7 +16,7 @@ import {
 } from './lesson-regions.ts';
 import { drawExperimentPicture } from './experiment.ts';
 import { drawInstantsPicture } from './instants.ts';
-import { parseFigureMarker } from '../browser/figure/marker.ts';
+import { parseFigureMarker } from '../../website/browser/figure/marker.ts';
 import { overviewPage, safetyPage } from './links.ts';
 import { renderExerciseInvitation } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';

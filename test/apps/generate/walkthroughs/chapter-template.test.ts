@@ -4,7 +4,7 @@
 //   //= vote        the rule `vote` starts on the next line
 
 import test from 'tape';
-import { extractChapterProgram } from '../../../../apps/website/markdown/chapter-template.ts';
+import { extractChapterProgram } from '../../../../apps/generate/walkthroughs/chapter-template.ts';
 
 /** Returns the programs of chapters 1, 2, and 3 for a template with these lines. */
 const extractPrograms = (lines: string[]) =>
