@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import type { Test } from 'tape';
 import { parse } from 'yaml';
 import { listFilesRecursively } from '../apps/generate/walkthroughs/files.ts';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { forgetfulVoterSource } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';

@@ -5,7 +5,7 @@
 import { parse } from 'jsonc-parser';
 import test from 'tape';
 import { submissionCompilerOptions } from '../lib/type-check/type-scope.ts';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { checkExercises } from './editor.ts';
 import { startEditor } from './tsserver.ts';
 

@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { etcdTraceFile } from '../apps/generate/walkthroughs/etcd-page.ts';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { formatTraceUnchecked } from '../lib/trace/format.ts';
 import { recordHeartbeat } from '../tools/record-etcd.ts';

@@ -1,7 +1,7 @@
 // The example of docs/grading.md: a faulty submission, and the output that the page shows for it.
 
 import type { Test } from 'tape';
-import { readPackageFile } from '../lib/root.ts';
+import { readPackageFile } from '../lib/files/root.ts';
 
 /** Chapter 3's solution without the line that records a vote, so it can vote twice in a term. */
 export const forgetfulVoterSource = readPackageFile('chapters/03-voting/voting.ts').replace(

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
 import { parse } from 'yaml';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';
 
 test('an install without dist/ says why, and gives the same commands as docs/install.md', (t) => {

@@ -6,7 +6,7 @@ import test from 'tape';
 import { resolveNotebookPage } from '../apps/cli/notebook.ts';
 import { createMarkdownParser } from '../apps/website/html/markdown.ts';
 import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
-import { readPackageFile } from '../lib/root.ts';
+import { readPackageFile } from '../lib/files/root.ts';
 import { filesOf } from './released/files.ts';
 import { longTest } from './tiers.ts';
 

@@ -10,7 +10,7 @@ import test from 'tape';
 import { isCommandInstalled } from '../apps/grader/submission/toolchains.ts';
 import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { ProgramProcess } from '../lib/grader/child-process/process.ts';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { schemas } from '../tools/types.ts';
 import { graded } from '../tools/zoo.ts';
 import { pythonWith } from './plain/python.ts';

@@ -7,7 +7,7 @@ import type { Test } from 'tape';
 import { isJunkFile } from '../apps/grader/intake/items.ts';
 import { findReplayMismatch } from '../lib/chapter/replay.ts';
 import type { RaftNode } from '../lib/node/contract.ts';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import { readTrace } from '../lib/trace/files.ts';
 import { findValueMismatch, describeReplayMismatch } from '../lib/trace/mismatch.ts';
 import type { Trace } from '../lib/trace/trace.ts';

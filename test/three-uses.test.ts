@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import { cliPath, envOutsideNpm } from './apps/cli/command.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';
 import { forgetfulVoterSource, checkSampleMatches, tapSample } from './grading-guide.ts';

@@ -12,7 +12,7 @@ import { generateBugHuntSource } from '../apps/generate/exercises/bug-hunts.ts';
 import { isExerciseBegun, generateExerciseSource } from '../apps/generate/exercises/exercises.ts';
 import { generateFinishedRulesSource } from '../apps/generate/exercises/finished-rules.ts';
 import { listExerciseApiEntries } from '../apps/generate/exercises/exercise-api.ts';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { bugFile, exerciseFile, finishedFile } from '../lib/chapter/files.ts';
 
 const formatSource = async (file: string, text: string): Promise<string> =>

@@ -8,8 +8,8 @@ import { setImmediate } from 'node:timers/promises';
 import { Argument } from 'commander';
 import { writeAtomically } from '../lib/trace/files.ts';
 import { createCommand, runAsMain } from '../lib/terminal/flags.ts';
-import { listEditedRuleFiles } from '../lib/edited-rules.ts';
-import { packageRoot } from '../lib/root.ts';
+import { listEditedRuleFiles } from '../lib/chapter/edited-rules.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { readProjectFileIfExists } from '../apps/generate/walkthroughs/files.ts';
 

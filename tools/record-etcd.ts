@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { etcdTraceFile } from '../apps/generate/walkthroughs/etcd-page.ts';
 import { stateMachineSafety } from '../lib/checks/properties/log.ts';
 import type { Run } from '../lib/cluster/run.ts';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import { ProcessNode } from '../lib/grader/child-process/process-node.ts';
 import { recordRun } from '../lib/chapter/scenario.ts';
 import { writeAtomically } from '../lib/trace/files.ts';

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
 import test from 'tape';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import type { TestJob } from './test-files.ts';
 import { formatShard } from './test-files.ts';
 

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { loadChapterByName, parseChapterName } from '../apps/cli/common/chapter-names.ts';
-import { packageRoot, readPackageFile } from '../lib/root.ts';
+import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { createStepperView } from '../lib/stepper/keys.ts';
 import { findStopOfStep, buildLoadedRun } from '../lib/stepper/loaded-run.ts';
 import { drawStepperScreen } from '../lib/stepper/screen.ts';

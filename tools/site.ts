@@ -3,7 +3,7 @@
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSite } from '../apps/website/html/site.ts';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 import { createCommand, runAsMain } from '../lib/terminal/flags.ts';
 
 export const site = createCommand(

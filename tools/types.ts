@@ -9,7 +9,7 @@ import standaloneCode from 'ajv/dist/standalone/index.js';
 import { compile } from 'json-schema-to-typescript';
 import { format } from 'oxfmt';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
-import { packageRoot } from '../lib/root.ts';
+import { packageRoot } from '../lib/files/root.ts';
 
 const schemaFiles = ['trace.schema.json', 'protocol.schema.json'];
 const typesFile = 'lib/trace/trace.gen.ts';

@@ -3,7 +3,7 @@
 // renders them as docs/zoo.md. A verdict is the grader's explanation of a failure: it may blame one
 // of the node's rules, and mark the step in which the node went wrong.
 
-import { readPackageFile } from '../lib/root.ts';
+import { readPackageFile } from '../lib/files/root.ts';
 
 export const resultsFile = 'test/bugs/results.json';
 

@@ -12,7 +12,7 @@ import {
   findTodoLines,
 } from '../../lib/exercise/gaps.ts';
 import { parseModuleOutline } from '../../lib/exercise/module-outline.ts';
-import { maxSourceBytes, decodeSavedText, sourceLimitText } from '../../lib/saved-text.ts';
+import { maxSourceBytes, decodeSavedText, sourceLimitText } from '../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { formatCommand } from '../../lib/terminal/format-command.ts';

@@ -22,7 +22,7 @@ import type { RecordingExcerpt } from '../stress/report/excerpt.ts';
 import { readRecordingExcerpt } from '../stress/report/excerpt.ts';
 import { parseNameMapping } from '../stress/judge/names.ts';
 import { readRecordingHeader } from '../stress/judge/recording.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../lib/terminal/flags.ts';
 import { readLenientJson } from '../../lib/terminal/json-file.ts';
 import { findChapterName } from './common/chapter-names.ts';

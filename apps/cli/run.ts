@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { loadChapterByName, parseChapterName } from './common/chapter-names.ts';

@@ -1,7 +1,7 @@
 // A user can run the database on a Raft node that they wrote. This file detects which features
 // beyond Figure 2 of the Raft paper such a node has, so that the user needs no flags to list them.
 
-import { normalizeEffects } from '../../lib/meaning/fields.ts';
+import { normalizeEffects } from '../../lib/node-readers/fields.ts';
 import type { Message, NodeEvent, NodeId, NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { isAdapted } from './adapter.ts';
 

@@ -3,7 +3,7 @@
 // store, and matches each applied entry to the request that waits for it. The adapter is as pure as
 // the node, so a replay of a recorded run can use it, too.
 
-import { clientOf, configurationOf, normalizeEffects } from '../../lib/meaning/fields.ts';
+import { clientOf, configurationOf, normalizeEffects } from '../../lib/node-readers/fields.ts';
 import type {
   ClientCommand,
   Effect,

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, openSync, readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId, Saved } from '../../lib/node/contract.ts';
-import { decodeSavedText } from '../../lib/saved-text.ts';
+import { decodeSavedText } from '../../lib/files/saved-text.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import type { DiskContents, DiskOwner } from './disk-format.ts';

@@ -2,7 +2,7 @@
 // host gives it real timers, a disk, and a network. It handles events in batches, so that many
 // writes share one sync, and holds back messages and answers until the writes before them are safe.
 
-import { normalizeEffects } from '../../lib/meaning/fields.ts';
+import { normalizeEffects } from '../../lib/node-readers/fields.ts';
 import type {
   ClientAnswer,
   Effect,

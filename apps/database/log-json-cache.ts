@@ -4,7 +4,7 @@
 
 import { randomUUID } from 'node:crypto';
 import { isRecord } from '../../lib/node/canonical.ts';
-import { tryParseJson } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/files/lines.ts';
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 
 /** Stands in for the log while the rest is converted. No client can guess it. */

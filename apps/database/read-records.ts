@@ -5,7 +5,7 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { tryParseJson } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/files/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { isMessage } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';

@@ -4,7 +4,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { isRecord } from '../../lib/node/canonical.ts';
-import { tryParseJson } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/files/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { deletedMarker, escapeForStore, isRegisteredClientName } from './commands.ts';

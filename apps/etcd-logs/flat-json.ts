@@ -2,8 +2,8 @@
 // record on each line. This file converts such an export while it is read. It scans brackets rather
 // than calling JSON.parse, so the export may be large or cut off.
 
-import type { LineSource } from '../../lib/lines.ts';
-import { tryParseJson, createLineTooLongError, maxLineLength } from '../../lib/lines.ts';
+import type { LineSource } from '../../lib/files/lines.ts';
+import { tryParseJson, createLineTooLongError, maxLineLength } from '../../lib/files/lines.ts';
 import { parseLogPhrase } from './server-logs/phrases.ts';
 
 /** Matches `[`, `[{`, `["`, or a lone `{`, but not a prefix such as `[pod/etcd-0]`. */

@@ -3,7 +3,7 @@
 // it, so that the error message helps.
 
 import { createEtcdTraceReader } from './trace-reader.ts';
-import type { LineSource } from '../../lib/lines.ts';
+import type { LineSource } from '../../lib/files/lines.ts';
 import { cleanLogLine, parseLogPhrase } from './server-logs/phrases.ts';
 
 export type LogFileKind =

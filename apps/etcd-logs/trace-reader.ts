@@ -3,7 +3,7 @@
 // paper's names. The parser also notices missing lines, since the checks must not reason across
 // them.
 
-import { tryParseJson } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/files/lines.ts';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import type { Configuration } from '../../lib/node/log.ts';
 import type { ObservationReader, LogMessage, Observation } from './observation.ts';

@@ -18,7 +18,7 @@ import { linkSubmittedSource, withExerciseText } from '../../lib/student-code/su
 import type { StepperOptions } from '../../lib/stepper/open.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { recordScenario } from '../../lib/chapter/scenario.ts';
-import { listEditedRuleFiles } from '../../lib/edited-rules.ts';
+import { listEditedRuleFiles } from '../../lib/chapter/edited-rules.ts';
 import { guardChapter } from '../../lib/stepper/edits/guarded-node.ts';
 import type { RerunResult } from '../../lib/stepper/edits/rerun.ts';
 import {

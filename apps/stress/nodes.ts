@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { MessageBody, LabLine } from './judge/recording.ts';
 import { isLabLineList, isNodeReport } from './judge/recording.ts';
-import { tryParseJson } from '../../lib/lines.ts';
+import { tryParseJson } from '../../lib/files/lines.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { NodeProcess } from './node-process.ts';
 import type { StressRecorder } from './recorder.ts';

@@ -4,7 +4,7 @@
 // steps. Each returns candidates, of which the first that the assignment has is blamed. An empty
 // list means that the mistake may lie in an earlier step, so no rule is named.
 
-import { isGrantedVote, isNo } from '../../lib/meaning/messages.ts';
+import { isGrantedVote, isNo } from '../../lib/node-readers/messages.ts';
 import type { Breach, Requirement } from '../../lib/checks/requirements/requirement.ts';
 import { exchangeIn, parseAppendEntries } from '../../lib/checks/requirements/requests.ts';
 import type { NodeStep } from '../../lib/checks/property.ts';

@@ -2,7 +2,7 @@
 // attacks, which test the rules of a student's exercise, and by the runs that show what harm a
 // mistake can do.
 
-import { isPositiveReply } from '../meaning/messages.ts';
+import { isPositiveReply } from '../node-readers/messages.ts';
 import { listSentMessages } from '../checks/effects.ts';
 import type { Run } from '../cluster/run.ts';
 import type { Step } from '../cluster/step.ts';

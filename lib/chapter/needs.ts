@@ -10,7 +10,7 @@
 //   after it in the log, that no current leader or message in flight can overwrite either.
 // - A message is relevant if it is in flight, and its receiver is available and in no newer term.
 
-import { successOf } from '../meaning/messages.ts';
+import { successOf } from '../node-readers/messages.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';
 import { logOf } from '../node/log.ts';

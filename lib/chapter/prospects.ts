@@ -3,7 +3,7 @@
 // answers to tell a player that they have lost. A false alarm would be worse than none, so when in
 // doubt, these functions answer that the player can still change things.
 
-import { isGrantedVote } from '../meaning/messages.ts';
+import { isGrantedVote } from '../node-readers/messages.ts';
 import type { Powers } from '../cluster/moves.ts';
 import type { Step } from '../cluster/step.ts';
 import type { World } from '../cluster/world.ts';

@@ -2,7 +2,7 @@
 // is a list of groups of voters: one group normally, and the old and the new group during joint
 // consensus (§6). A quorum is a majority of every group.
 
-import { configurationOf } from '../meaning/fields.ts';
+import { configurationOf } from '../node-readers/fields.ts';
 import { list, formatVoters } from '../trace/format-values.ts';
 import type { Configuration } from '../node/log.ts';
 import { logOf } from '../node/log.ts';

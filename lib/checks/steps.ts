@@ -5,7 +5,7 @@
 // the step, `interrupted` is the event that it was handling, and `lost` is the state that it would
 // have reached.
 
-import { messageField, isPreVote, voteGrantedOf } from '../meaning/messages.ts';
+import { messageField, isPreVote, voteGrantedOf } from '../node-readers/messages.ts';
 import type { Effect, Message, NodeId, NodeState } from '../node/contract.ts';
 import { isMessage, isReply } from '../node/contract.ts';
 import type { Log } from '../node/log.ts';

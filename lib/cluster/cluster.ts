@@ -3,7 +3,7 @@
 // It does nothing on its own. Its caller passes one "act" at a time, such as "deliver this message"
 // or "crash B", and gets back a "step" that records what happened. `act` is the place to start.
 
-import { normalizeEffects } from '../meaning/fields.ts';
+import { normalizeEffects } from '../node-readers/fields.ts';
 import type {
   Effect,
   LocalEvent,

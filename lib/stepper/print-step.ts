@@ -3,7 +3,7 @@
 // turning point (★), which says why the steps since the previous one matter. These texts overlap,
 // so most of this file decides what to leave out, in order to say each thing only once.
 
-import { isNo } from '../meaning/messages.ts';
+import { isNo } from '../node-readers/messages.ts';
 import { isMessage } from '../node/contract.ts';
 import { formatShortLabel } from '../presentation/narrator/messages.ts';
 import { narrateStep } from '../presentation/narrator/narrator.ts';

@@ -9,7 +9,7 @@ import { join, posix, relative } from 'node:path';
 import type { SourceModule, RuleSource } from '../exercise/rule-source.ts';
 import { findExportedRule } from '../exercise/rule-source.ts';
 import { isRecord } from '../node/canonical.ts';
-import { packageRoot, readPackageFile } from '../root.ts';
+import { packageRoot, readPackageFile } from '../files/root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 
 const { cache: loadedModules } = createRequire(__filename);

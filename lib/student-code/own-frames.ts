@@ -4,7 +4,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import type { RaftNode } from '../node/contract.ts';
-import { packageRoot } from '../root.ts';
+import { packageRoot } from '../files/root.ts';
 import type { SourceLocation } from './errors.ts';
 import { ThrownError } from './errors.ts';
 import { parseJavaScriptFrames } from './stack-locations.ts';

@@ -15,7 +15,7 @@ import {
   toNamesakePath,
   resolveImportPath,
 } from '../exercise/imports.ts';
-import { resolvePackageSource, readPackageFile } from '../root.ts';
+import { resolvePackageSource, readPackageFile } from '../files/root.ts';
 import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */

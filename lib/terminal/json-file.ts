@@ -2,8 +2,8 @@
 // commas.
 
 import type * as Jsonc from 'jsonc-parser';
-import { decodeSavedText } from '../saved-text.ts';
-import { FileTooLarge, readFileWithLimit } from '../read-with-limit.ts';
+import { decodeSavedText } from '../files/saved-text.ts';
+import { FileTooLarge, readFileWithLimit } from '../files/read-with-limit.ts';
 import { UsageError } from './flags.ts';
 
 /** This leaves room for the stored results of a large class. */

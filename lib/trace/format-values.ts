@@ -2,8 +2,8 @@
 // agree. That covers values such as logs and messages, acts (what happens to the cluster, such as a
 // delivery or a crash), and effects (what a node does besides changing its state).
 
-import { clientOf, configurationOf } from '../meaning/fields.ts';
-import { withoutUnusedFields } from '../meaning/messages.ts';
+import { clientOf, configurationOf } from '../node-readers/fields.ts';
+import { withoutUnusedFields } from '../node-readers/messages.ts';
 import type { Effect, NodeEvent, Snapshot, Write } from '../node/contract.ts';
 import type { CompactedLog, Configuration, Entry } from '../node/log.ts';
 import { Log } from '../node/log.ts';

@@ -4,7 +4,7 @@
 //
 // A value that needs no change keeps its identity, so a normal trace is not copied.
 
-import { withoutUnusedFields } from '../meaning/messages.ts';
+import { withoutUnusedFields } from '../node-readers/messages.ts';
 import { isRecord } from '../node/canonical.ts';
 import type { NodeEvent } from '../node/contract.ts';
 import { noOp } from '../node/key-value.ts';

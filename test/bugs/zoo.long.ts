@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import { costOf, graded, resultOf, resultOfVariant } from '../../tools/zoo.ts';
 import { bugs } from './bugs.ts';

@@ -6,7 +6,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
 import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { runCliIn } from '../apps/cli/short-gradings.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { port } from '../apps/database/clusters.ts';

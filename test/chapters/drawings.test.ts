@@ -7,7 +7,7 @@ import test from 'tape';
 import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { Run } from '../../lib/cluster/run.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';
 

@@ -7,7 +7,7 @@ import test from 'tape';
 import { isJunkFile } from '../../apps/grader/intake/items.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 
 const filesToRunOrEdit = ['run.ts', 'exercise.ts', 'bug.ts', 'course.ts'];
 

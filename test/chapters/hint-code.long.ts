@@ -7,7 +7,7 @@ import { buildSubmittedFromText } from '../../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { findTypeMistakes } from '../../lib/type-check/type-mistakes.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 
 /** True for an expression or a statement. False for a single name, and for a fragment. */
 function isWholeCode(code: string) {

@@ -5,7 +5,7 @@
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { lessonFile } from '../../lib/chapter/files.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 
 const readLesson = (chapterName) => readPackageFile(lessonFile(chapterName));
 

@@ -5,7 +5,7 @@
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { listExerciseApiEntries } from '../../apps/generate/exercises/exercise-api.ts';
 import { listDeclaredNames, parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { chapterNamed } from '../support.ts';
 import { longTest } from '../tiers.ts';

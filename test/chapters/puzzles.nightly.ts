@@ -16,7 +16,7 @@ import {
 } from '../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../apps/grader/jobs/workers.ts';
 import { isPassed } from '../../lib/grader/report/report.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { bugFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 

@@ -4,7 +4,7 @@
 
 import { readdirSync } from 'node:fs';
 import test from 'tape';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { chapters, gradedChapters } from '../../chapters/chapters.ts';
 import { electionTimeoutRangeMs } from '../../lib/cluster/random.ts';
 import { Run } from '../../lib/cluster/run.ts';

@@ -6,7 +6,7 @@ import test from 'tape';
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';
 import { listGaps } from '../../lib/exercise/gaps.ts';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 
 /** Joins the lines of a text, and unescapes its apostrophes, so that a sentence can be found. */
 const normalize = (text: string) => text.replace(/\s+/g, ' ').replaceAll("\\'", "'");

@@ -1,6 +1,6 @@
 // Plants mistakes in a correct Python node, so that no test needs a copy of it.
 
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import type { ExternalProgram } from '../../lib/grader/child-process/process-node.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
 import type { Edit } from '../bugs/edited.ts';

@@ -1,6 +1,6 @@
 // Respells a node as other languages and libraries would. It does the same in every style, so it must get the same grade.
 
-import { isNo } from '../../lib/meaning/messages.ts';
+import { isNo } from '../../lib/node-readers/messages.ts';
 
 const same = (value) => value;
 const isEmpty = (value) => !value || (typeof value === 'object' && Object.keys(value).length === 0);

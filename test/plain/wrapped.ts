@@ -1,6 +1,6 @@
 // Correct nodes whose state is hidden in an object, wrapped as docs/protocol.md says under "A library with private state".
 
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import type { ExternalProgram } from '../../lib/grader/child-process/process-node.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';

@@ -15,7 +15,7 @@ import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { chapters } from '../../chapters/chapters.ts';
 import { buildPassingResult } from '../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../lib/grader/score/score.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
 import { gradeBriefly } from '../apps/cli/short-gradings.ts';
 import { copyReleasedFolder } from '../apps/database/folders.ts';

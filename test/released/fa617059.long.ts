@@ -13,7 +13,7 @@ import { Run } from '../../apps/api/index.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
 import { loadTrusted } from '../../lib/grader/in-process/trusted.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
 import { envOutsideNpm, runCliIn } from '../apps/cli/command.ts';
 import { gradeBriefly } from '../apps/cli/short-gradings.ts';

@@ -2,7 +2,7 @@
 
 import { cpSync, readdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 
 /** What is large, or what scripts have left behind. Other tests may be writing there. */
 const leftOut = /^(\.git|node_modules|site(\.part)?|graded|found|data|raft-stress)$/;

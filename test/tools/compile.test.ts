@@ -4,7 +4,7 @@
 import fs, { readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
 
 /** Creates a tiny checkout with its own copy of the compiler, and compiles it once. */

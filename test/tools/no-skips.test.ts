@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { hasBrowser } from '../../tools/browser.ts';
 import { skipUnlessNewGo } from '../apps/stress/virtual/new-go.ts';
 

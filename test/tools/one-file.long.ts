@@ -18,7 +18,7 @@ import { lessonFile } from '../../lib/chapter/files.ts';
 import { findReplayMismatch } from '../../lib/chapter/replay.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { parseAndRunCommand } from '../../lib/terminal/flags.ts';
 import { gradeInProcess, gradeInSandbox } from '../apps/cli/in-process.ts';
 import { createEmptyFolder } from '../apps/database/folders.ts';

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { copyCheckout } from './checkout.ts';
 import { tries } from './scripts.ts';
 

@@ -2,7 +2,7 @@
 // (.test.ts, .long.ts, or .nightly.ts), and tries an npm script only if scripts.ts lists it.
 
 import test from 'tape';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { listProjectFilesIn } from '../../apps/generate/walkthroughs/files.ts';
 import { tiers } from '../../tools/test-files.ts';
 import { triedElsewhere, tries } from './scripts.ts';

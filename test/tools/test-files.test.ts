@@ -3,7 +3,7 @@
 // with `--shard 2/4`. No job may get lost, and slow files must start first.
 
 import test from 'tape';
-import { readPackageFile } from '../../lib/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import {
   inShard,
   jobsFor,

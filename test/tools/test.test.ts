@@ -200,7 +200,7 @@ longTest(
 
 /** Runs a shard (a share, such as 1/2) of two small test files, with --times. */
 const runShardOfTwoFiles = (shard) =>
-  spawnSync(`npm test --silent -- node/table.test lib/lru-cache.test --times --shard ${shard}`, {
+  spawnSync(`npm test --silent -- node/table.test lib/grader/lru-cache.test --times --shard ${shard}`, {
     shell: true,
     encoding: 'utf8',
   });
@@ -210,7 +210,7 @@ longTest('two shards together run each file once, and --times prints its time', 
 
   // --times prints a line "  <seconds> s: <file>" for each file.
   const timedFiles = outputs.flatMap((output) => output.match(/(?<=^ +[\d.]+ s: ).*/gm));
-  t.deepEqual(timedFiles.toSorted(), ['test/lib/lru-cache.test.ts', 'test/lib/node/table.test.ts']);
+  t.deepEqual(timedFiles.toSorted(), ['test/lib/grader/lru-cache.test.ts', 'test/lib/node/table.test.ts']);
 });
 
 longTest('the third shard of two files is refused as empty, with exit code 2', async (t) => {

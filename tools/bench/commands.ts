@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
 import { readMergedSolution } from '../../apps/generate/exercises/exercises.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import type { ProcessCost } from './process.ts';
 import { measureProcess } from './process.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { openLogSource } from '../../apps/cli/common/log-files.ts';
 import type * as Judging from '../../apps/stress/judge/groups.ts';
 import type * as Recording from '../../apps/stress/judge/recording.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { quoteForShell } from '../../lib/terminal/format-command.ts';
 import { allFaults } from '../../apps/stress/faults.ts';
 import { runRealTimeStress } from '../../apps/stress/run.ts';

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isCommandInstalled } from '../../apps/grader/submission/toolchains.ts';
-import { packageRoot, readPackageFile } from '../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { withEdits } from '../../test/bugs/edited.ts';
 import { inScratchFolder, median } from './support.ts';
 

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defaultStressRuns, defaultStressSeconds } from '../../apps/cli/stress/flags.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { measureProcess } from './process.ts';
 import { inScratchFolder } from './support.ts';
 

@@ -13,7 +13,7 @@ import {
   buildReferenceRuleSource,
   readMergedSolution,
 } from '../../apps/generate/exercises/exercises.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import { startBrowser } from '../browser.ts';
 import { measureProcess } from './process.ts';

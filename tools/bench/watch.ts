@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseChapterArgument } from '../../apps/cli/common/choose-chapter.ts';
 import { readMergedSolution } from '../../apps/generate/exercises/exercises.ts';
-import { packageRoot } from '../../lib/root.ts';
+import { packageRoot } from '../../lib/files/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { writeExercise } from '../../test/chapters/attacks/student.ts';
 import { studentOf } from '../../test/chapters/attacks/student-of.ts';

@@ -4,7 +4,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { parseChapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { formatPageCommand } from '../../../lib/terminal/format-command.ts';
 

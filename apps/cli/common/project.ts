@@ -3,7 +3,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isRunByNpmScript, formatCommand } from '../../../lib/terminal/format-command.ts';
 

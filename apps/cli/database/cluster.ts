@@ -24,7 +24,7 @@ import { describeClusterAvailability } from '../../database/cluster-status.ts';
 import { ClusterProcesses } from '../../database/processes.ts';
 import { findCrossOriginProblem, plainTextHeaders } from '../../database/cross-origin.ts';
 import { formatCommand } from '../../../lib/terminal/format-command.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { resolveInProject } from '../common/project.ts';
 import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../../lib/terminal/flags.ts';
 import { Client } from '../../database/client.ts';

@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
 import { gradedPaths } from '../../api/grade.ts';
 import { listImportedFiles } from '../../../lib/grader/in-process/trusted.ts';
-import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
+import { packageRoot, resolveRuntimeFile } from '../../../lib/files/root.ts';
 
 /**
  * `submissionPaths` all name the same submission, such as a folder and the file chosen in it. Call

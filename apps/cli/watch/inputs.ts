@@ -9,9 +9,9 @@ import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { resolvePackageImport } from '../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
-import { LruCache } from '../../../lib/lru-cache.ts';
-import { packageRoot } from '../../../lib/root.ts';
-import { maxSourceCharacters, decodeSavedText } from '../../../lib/saved-text.ts';
+import { LruCache } from '../../../lib/grader/lru-cache.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
+import { maxSourceCharacters, decodeSavedText } from '../../../lib/files/saved-text.ts';
 import type { Course } from '../../grader/course/course.ts';
 import {
   loadCourse,

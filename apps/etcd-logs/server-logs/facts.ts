@@ -3,8 +3,8 @@
 // lines name neither, so both are inferred from neighboring lines. One file may mix several
 // members.
 
-import type { LineSource } from '../../../lib/lines.ts';
-import { UnusableLog } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
+import { UnusableLog } from '../../../lib/files/lines.ts';
 import { binarySearchFirst } from '../binary-search.ts';
 import type { LogTimestamp } from '../times.ts';
 import { compareTimes, msBetween, toUtcTimestamp, parseLogTimestamp } from '../times.ts';

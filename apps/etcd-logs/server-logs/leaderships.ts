@@ -3,7 +3,7 @@
 // each with its writer (`node`), the member that it is about (`other`), and a `kind` (see
 // phrases.ts).
 
-import { UnusableLog } from '../../../lib/lines.ts';
+import { UnusableLog } from '../../../lib/files/lines.ts';
 import { compareTimes, isKnownBefore, msBetween } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 import { findEarliestFact, formatTimeOrLine } from './facts.ts';

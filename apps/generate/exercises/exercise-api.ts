@@ -9,7 +9,7 @@ import { listGaps } from '../../../lib/exercise/gaps.ts';
 import type { ApiEntry } from '../../../lib/exercise/api-reference.ts';
 import { mergeApiEntries, buildApiReference } from '../../../lib/exercise/api-reference.ts';
 import { listDeclaredNames } from '../../../lib/exercise/typescript-ast.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';

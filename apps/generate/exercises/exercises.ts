@@ -38,7 +38,7 @@ import {
   parseTypeScript,
 } from '../../../lib/exercise/typescript-ast.ts';
 import { flattenTree, stringValueOf, parseSyntaxTree } from '../../../lib/exercise/lezer-tree.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { exerciseFile, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

@@ -4,7 +4,7 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 
 /** A statement that declares something, and the file that contains it. */
 export interface SourceDeclaration {

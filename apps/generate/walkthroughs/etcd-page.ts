@@ -4,7 +4,7 @@
 
 import { basename, join } from 'node:path';
 import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
 import { readTrace } from '../../../lib/trace/files.ts';

@@ -27,7 +27,7 @@ import type { RegionFiller } from './regions.ts';
 import { fillRegions } from './regions.ts';
 import type { SourceDeclaration } from './declarations.ts';
 import { statementText } from './source.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { resolveDeclaration } from './declarations.ts';
 
 type DeclarationFinder = (rule: RuleInfo) => SourceDeclaration;

@@ -33,7 +33,7 @@ import { isSearched, isUnsafe, isVariant } from '../../../myths/myth.ts';
 import { chapterOf, myths, variantMyths } from '../../../myths/myths.ts';
 import { problemOf } from '../../../myths/runs.ts';
 import { listProjectFilesIn } from './files.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createRuleDeclarationFinder } from './source.ts';
 
 export const mythTraceFile = ({ name, chapter }: VariantMyth): string =>

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
 import { extractChapterProgram } from './chapter-template.ts';
 import type { GeneratedFiles } from './files.ts';

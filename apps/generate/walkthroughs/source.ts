@@ -11,7 +11,7 @@ import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { listProjectFilesIn } from './files.ts';
 import type { SourceDeclaration } from './declarations.ts';
 import { resolveDeclaration } from './declarations.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { stateFile, chapterRulesFile } from '../../../lib/chapter/files.ts';
 
 function loadExports(file: string): [name: string, value: unknown][] {

@@ -28,7 +28,7 @@ import { renderWhatBreaksPage } from './what-breaks.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { recordScenario } from '../../../lib/chapter/scenario.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { ruleChecksumsFile, computeRuleChecksums } from '../../../lib/edited-rules.ts';
+import { ruleChecksumsFile, computeRuleChecksums } from '../../../lib/chapter/edited-rules.ts';
 import { formatTraceUnchecked } from '../../../lib/trace/format.ts';
 import type { SourceDeclaration } from './declarations.ts';
 import type { GeneratedFiles } from './files.ts';

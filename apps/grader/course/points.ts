@@ -10,7 +10,7 @@ import type { PointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { validatePointsManifest, withTestNames } from '../../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { readLenientJson } from '../../../lib/terminal/json-file.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 
 export const pointsFile = 'chapters/points.json';
 

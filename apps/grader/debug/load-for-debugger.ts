@@ -19,7 +19,7 @@ import {
 } from '../../../lib/student-code/submitted.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { nodeIn } from '../../../lib/node/exports.ts';
-import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
+import { packageRoot, resolveRuntimeFile } from '../../../lib/files/root.ts';
 import type { ProtocolNode } from '../../../lib/rules/node.ts';
 import { nodeFromRules } from '../../../lib/rules/node.ts';
 import type { Protocol } from '../../../lib/rules/rule.ts';

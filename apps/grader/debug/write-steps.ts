@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../../lib/node/contract.ts';
 import type { TestResult } from '../../../lib/grader/report/report.ts';
-import { resolveRuntimeFile, readPackageFile } from '../../../lib/root.ts';
+import { resolveRuntimeFile, readPackageFile } from '../../../lib/files/root.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { chooseFilesToBuild, offlineGoEnv } from '../submission/go-files.ts';

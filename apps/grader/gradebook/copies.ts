@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { listSolutionFiles } from '../intake/imports.ts';
 
 interface SolutionFile {

@@ -5,7 +5,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import type { Course } from '../course/course.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 import { submissionLimits } from '../intake/contents.ts';

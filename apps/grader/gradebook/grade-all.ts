@@ -12,7 +12,7 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { listEditedRuleFiles } from '../../../lib/edited-rules.ts';
+import { listEditedRuleFiles } from '../../../lib/chapter/edited-rules.ts';
 import { gradeAndCloseSubmission } from '../capstone.ts';
 import { NotRunError } from '../submission/process-limits.ts';
 import { prepareReportForClass, listSubmissionReviewNotes } from './review-notes.ts';

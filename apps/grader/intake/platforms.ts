@@ -3,7 +3,7 @@
 // a separate file.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
-import { decodeSavedText } from '../../../lib/saved-text.ts';
+import { decodeSavedText } from '../../../lib/files/saved-text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { parseCanvasOrigins, isFromCanvas } from './canvas.ts';
 import type { IntakeItem } from './items.ts';

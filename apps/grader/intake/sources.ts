@@ -7,7 +7,7 @@ import {
   decodeSavedText,
   sourceLimitText,
   stripMarkdownFence,
-} from '../../../lib/saved-text.ts';
+} from '../../../lib/files/saved-text.ts';
 import type { SubmissionFile } from '../../../lib/student-code/submitted.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import type { IntakeFile } from './items.ts';

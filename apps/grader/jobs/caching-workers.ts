@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { LruCache } from '../../../lib/lru-cache.ts';
+import { LruCache } from '../../../lib/grader/lru-cache.ts';
 import type { GradingJob, JobResult } from './job.ts';
 import { wasJobTooSlow } from './job.ts';
 import type { JobObserver } from './workers.ts';

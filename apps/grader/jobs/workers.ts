@@ -10,7 +10,7 @@ import { totalCpuMs, readThreadUsage } from '../../../lib/grader/sandbox/stopwat
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
 import { StepWatchdog } from './step-watchdog.ts';
 import { computeThreadCount } from './thread-count.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 
 /** The CPU time that a job's thread may use. */
 const defaultMaxCpuMs = 180_000;

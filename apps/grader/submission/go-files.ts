@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { decodeSavedText } from '../../../lib/saved-text.ts';
+import { decodeSavedText } from '../../../lib/files/saved-text.ts';
 import { dependsOnGoFile, selectGoCompanionFiles } from '../intake/go-companion-files.ts';
 
 /** With these variables, a build downloads nothing, and starts no C compiler. */

@@ -9,7 +9,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { decodeSavedText, stripMarkdownFence } from '../../../lib/saved-text.ts';
+import { decodeSavedText, stripMarkdownFence } from '../../../lib/files/saved-text.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,

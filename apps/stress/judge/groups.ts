@@ -3,7 +3,7 @@
 // *finding* is the first bug that it has proven. In a *livelock*, a leader and a follower repeat
 // the same messages without progress, which fails the check `catchesUp`.
 
-import type { LineSource } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
 import { stressChecks } from './checks.ts';
 import { isCrashCheck } from './crashes.ts';
 import { StressJudge } from './judge.ts';

@@ -4,7 +4,7 @@
 
 import { distance } from 'fastest-levenshtein';
 import { isRecord } from '../../../lib/node/canonical.ts';
-import { UnusableLog } from '../../../lib/lines.ts';
+import { UnusableLog } from '../../../lib/files/lines.ts';
 
 const list = (words: string) => words.split(' ');
 

@@ -9,7 +9,7 @@
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
 import { resolveGoImport, rewriteGoImports } from './imports.ts';

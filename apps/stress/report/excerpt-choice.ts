@@ -3,7 +3,7 @@
 // messages that prove it, its exhibits, and a few events before each. Otherwise, they are the last
 // events of the run.
 
-import type { LineSource } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { StressJudge } from '../judge/judge.ts';
 import type { RecordedMessage } from '../judge/message.ts';

@@ -4,7 +4,7 @@
 // choose the events, and again to build the rows and the table of logs.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { LineSource } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
 import { StressJudge } from '../judge/judge.ts';
 import { buildApplyReport, isApplyReport } from '../judge/applies.ts';

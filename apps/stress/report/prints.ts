@@ -1,7 +1,7 @@
 // Extracts what a student's Go lab printed from the recording of a stress run, as plain text. Each
 // line gets its time and its server.
 
-import type { LineSource } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
 import { readRecording } from '../judge/recording.ts';
 import { formatMsAsSeconds } from './format.ts';
 

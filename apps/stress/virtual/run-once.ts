@@ -12,7 +12,7 @@
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { tryParseJson, readLineBatches } from '../../../lib/lines.ts';
+import { tryParseJson, readLineBatches } from '../../../lib/files/lines.ts';
 import { GroupJudges } from '../judge/groups.ts';
 import type { StressJudge } from '../judge/judge.ts';
 import type { EndEvent, RecordingHeader, TimedEvent } from '../judge/recording.ts';

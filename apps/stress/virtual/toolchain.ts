@@ -4,7 +4,7 @@
 
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import type { Lab } from '../lab/find.ts';
 import type { GoVersions } from '../lab/go.ts';
 import { runGo, readGoVersions } from '../lab/go.ts';

@@ -6,7 +6,7 @@ import { copyFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import { build } from 'esbuild';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { listFilesRecursively } from '../../generate/walkthroughs/files.ts';
 
 /** The files with which a chapter imports its scripted runs, challenges, and exercise material. */

@@ -3,7 +3,7 @@
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { SitePage } from './site-frame.ts';
 import { challengesPagePath, playgroundPagePath, tourPagePath } from './site-frame.ts';

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { chapters } from '../../../chapters/chapters.ts';
 import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { renderWalkthroughPictures } from '../../../lib/presentation/walkthrough/pictures.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { chapterOf, variantMyths } from '../../../myths/myths.ts';

@@ -11,7 +11,7 @@ import { collectInheritedCode } from '../../generate/exercises/inherited.ts';
 import { listExerciseApiEntries } from '../../generate/exercises/exercise-api.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, TextsByPath } from '../../../lib/exercise/merge-sources.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { capstoneStarter, lessonFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { ExerciseData, RuleLesson } from '../browser/workshop/exercise-data.ts';

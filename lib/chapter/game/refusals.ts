@@ -4,7 +4,7 @@
 // That matters most in a talk, the move in which some nodes exchange messages until they are quiet,
 // because only its last step is shown. A moment is a step with the cluster's states around it.
 
-import { startedTermOf } from '../../meaning/messages.ts';
+import { startedTermOf } from '../../node-readers/messages.ts';
 import type { Message, NodeId, NodeState, RuleOutcome } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { Moment } from '../../presentation/moment/moment.ts';

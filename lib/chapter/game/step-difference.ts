@@ -4,7 +4,7 @@
 // Each result is turned into verb phrases, such as `['reject', 'the message from A']`. The
 // description is made of the phrases that only one of the results has.
 
-import { voteGrantedOf, successOf } from '../../meaning/messages.ts';
+import { voteGrantedOf, successOf } from '../../node-readers/messages.ts';
 import { fieldOf } from '../../presentation/moment/step-summary.ts';
 import type { VerbPhrase } from '../../presentation/narrator/changes.ts';
 import { listChangePhrases, formatVerbPhrases } from '../../presentation/narrator/changes.ts';

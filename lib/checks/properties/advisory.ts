@@ -4,8 +4,8 @@
 // crash, and `latest` also has the writes that are not yet durable. A check gets one step of a
 // node, and under `unlessCrashed` also its state `before` that step.
 
-import { voteOf } from '../../meaning/fields.ts';
-import { messageField } from '../../meaning/messages.ts';
+import { voteOf } from '../../node-readers/fields.ts';
+import { messageField } from '../../node-readers/messages.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';

@@ -4,8 +4,8 @@
 // when it sent the request, and `senderBefore` and `sender` are the follower's states before and
 // after it replied. See ../property.ts for the rest of a step.
 
-import { nextIndexesOf } from '../../meaning/fields.ts';
-import { mayBeRejection, successOf } from '../../meaning/messages.ts';
+import { nextIndexesOf } from '../../node-readers/fields.ts';
+import { mayBeRejection, successOf } from '../../node-readers/messages.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';

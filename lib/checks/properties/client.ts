@@ -4,8 +4,8 @@
 // (see ../property.ts). If a node crashes during a step, `interrupted` is the event that it was
 // handling, and `lost` is the state that it would have reached.
 
-import { clientOf } from '../../meaning/fields.ts';
-import { isGrantedVote } from '../../meaning/messages.ts';
+import { clientOf } from '../../node-readers/fields.ts';
+import { isGrantedVote } from '../../node-readers/messages.ts';
 import type { Operation } from '../operation.ts';
 import { operationIdOf, clientRequestIn, describeClientOutcome } from '../operation.ts';
 import { LinearizabilityMonitor } from '../linearizability/monitor.ts';

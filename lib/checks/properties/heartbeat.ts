@@ -3,7 +3,7 @@
 // consistency check. `before` and `state` are its states before and after a step, and
 // `received.sender` is the sender's state at the time of sending (see ../property.ts).
 
-import { messageEntriesOf, messageField, successOf } from '../../meaning/messages.ts';
+import { messageEntriesOf, messageField, successOf } from '../../node-readers/messages.ts';
 import { canonical } from '../../node/canonical.ts';
 import type { Message } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';

@@ -6,7 +6,7 @@
 // node's previous step. With `everyStep`, `breaks` returns two sentences that contradict each
 // other, or undefined if all is well.
 
-import { configurationOf } from '../../meaning/fields.ts';
+import { configurationOf } from '../../node-readers/fields.ts';
 import { Log, logOf } from '../../node/log.ts';
 import type { Entry } from '../../node/log.ts';
 import type { Claim, NodeStep } from '../property.ts';

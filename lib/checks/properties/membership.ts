@@ -4,8 +4,8 @@
 // previous step (`before`). It returns two sentences that contradict each other, or undefined if
 // all is well (see ../property.ts). `lost` is set if the node crashed during the step.
 
-import { configurationOf, snapshotOf } from '../../meaning/fields.ts';
-import { successOf } from '../../meaning/messages.ts';
+import { configurationOf, snapshotOf } from '../../node-readers/fields.ts';
+import { successOf } from '../../node-readers/messages.ts';
 import type { Configuration } from '../../node/log.ts';
 import type { NodeEvent, NodeId, NodeState, Snapshot } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';

@@ -4,14 +4,14 @@
 // `saved`, survives a crash; `latest` adds the lazy writes, which don't. `memory` is the state that
 // a step computes. If the node crashes during the step, that state is in `lost`.
 
-import { voteOf } from '../../meaning/fields.ts';
+import { voteOf } from '../../node-readers/fields.ts';
 import {
   isGrantedVote,
   isPreVote,
   mayBeRefusal,
   startedTermOf,
   successOf,
-} from '../../meaning/messages.ts';
+} from '../../node-readers/messages.ts';
 import type { Message, NodeId, NodeState, Saved, Write } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';

@@ -5,8 +5,8 @@
 // `contact.hears` means that the node may have heard from a leader recently, which excuses a
 // refusal. `contact.follows` means that it certainly has, which can require one.
 
-import { voteOf } from '../../meaning/fields.ts';
-import { messageField, isPreVote, isPreVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
+import { voteOf } from '../../node-readers/fields.ts';
+import { messageField, isPreVote, isPreVoteReply, voteGrantedOf } from '../../node-readers/messages.ts';
 import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { list } from '../../trace/format-values.ts';

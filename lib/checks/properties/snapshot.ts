@@ -3,7 +3,7 @@
 // state (`before`). It returns two sentences that contradict each other, or undefined if all is
 // well. With `claimsAgree`, it lists claims that must agree across the run. See ../property.ts.
 
-import { snapshotOf } from '../../meaning/fields.ts';
+import { snapshotOf } from '../../node-readers/fields.ts';
 import { canonical, isRecord, sameContent } from '../../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../../node/contract.ts';
 import { publicPart } from '../../node/contract.ts';

@@ -4,7 +4,7 @@
 // undefined if all is well (see ../property.ts). `before` is the node's previous step, and `lost`
 // is the state that it would have reached, had it not crashed during the step.
 
-import { clientOf, configurationOf } from '../../meaning/fields.ts';
+import { clientOf, configurationOf } from '../../node-readers/fields.ts';
 import { canonical } from '../../node/canonical.ts';
 import type { ClientAnswer, Effect, NodeId, NodeState } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';

@@ -3,7 +3,7 @@
 // node crashes during a step, `interrupted` is the event that it was handling, and `lost` is the
 // state that it would have reached. See ../property.ts for the rest of a step.
 
-import { isGrantedVote, isPreVote } from '../../meaning/messages.ts';
+import { isGrantedVote, isPreVote } from '../../node-readers/messages.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { listSentMessages } from '../effects.ts';

@@ -5,7 +5,7 @@
 // at that time. A property returns two sentences that show the mistake, or undefined if the step is
 // fine.
 
-import { messageField } from '../../meaning/messages.ts';
+import { messageField } from '../../node-readers/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Log } from '../../node/log.ts';

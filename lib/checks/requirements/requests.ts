@@ -8,7 +8,7 @@ import {
   isPreVote,
   startedTermOf,
   successOf,
-} from '../../meaning/messages.ts';
+} from '../../node-readers/messages.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';

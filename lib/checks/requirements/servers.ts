@@ -5,14 +5,14 @@
 // step, `lost` is the state that it would have reached. `startedTermOf` is a message's term, unless
 // a pre-vote only proposes that term.
 
-import { voteOf } from '../../meaning/fields.ts';
+import { voteOf } from '../../node-readers/fields.ts';
 import {
   messageField,
   isGrantedVote,
   isPreVote,
   isPositiveReply,
   startedTermOf,
-} from '../../meaning/messages.ts';
+} from '../../node-readers/messages.ts';
 import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';

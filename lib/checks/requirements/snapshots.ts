@@ -6,8 +6,8 @@
 // gets a node's step (`now`) and its previous step (`before`). `received.sender` is the sender's
 // state at the time of sending, and `received.handled` is the event that made it send.
 
-import { snapshotOf } from '../../meaning/fields.ts';
-import { messageField, startedTermOf } from '../../meaning/messages.ts';
+import { snapshotOf } from '../../node-readers/fields.ts';
+import { messageField, startedTermOf } from '../../node-readers/messages.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Message, NodeId, NodeState, Snapshot } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';

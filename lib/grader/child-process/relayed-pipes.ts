@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { packageRoot } from '../../root.ts';
+import { packageRoot } from '../../files/root.ts';
 import type { LaunchOptions, Pipes } from './pipes.ts';
 
 /**

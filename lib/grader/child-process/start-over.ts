@@ -5,7 +5,7 @@
 // a line with the same marker, which process.ts sends, and runs the program again.
 
 import { join } from 'node:path';
-import { packageRoot } from '../../root.ts';
+import { packageRoot } from '../../files/root.ts';
 import { quoteForShell } from '../../terminal/format-command.ts';
 
 /** ASCII's record separator, which JSON never contains. */

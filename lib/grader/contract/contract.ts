@@ -4,8 +4,8 @@
 // as "rename the field voted_for of the state to votedFor".
 
 import { closest, distance } from 'fastest-levenshtein';
-import { normalizeEffects } from '../../meaning/fields.ts';
-import { isPreVote } from '../../meaning/messages.ts';
+import { normalizeEffects } from '../../node-readers/fields.ts';
+import { isPreVote } from '../../node-readers/messages.ts';
 import { isRecord } from '../../node/canonical.ts';
 import { GapError } from '../../exercise/todo.ts';
 import type {

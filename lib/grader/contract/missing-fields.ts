@@ -2,8 +2,8 @@
 // misread the node. This file watches each step for such fields, and prepares a sentence of advice
 // for each. Not every run needs every field, so the advice is shown only if the node fails.
 
-import { clientOf, configurationOf } from '../../meaning/fields.ts';
-import { messageField, isPreVote } from '../../meaning/messages.ts';
+import { clientOf, configurationOf } from '../../node-readers/fields.ts';
+import { messageField, isPreVote } from '../../node-readers/messages.ts';
 import { listSentMessages } from '../../checks/effects.ts';
 import { clientRequestIn } from '../../checks/operation.ts';
 import { termOf } from '../../checks/steps.ts';

@@ -5,7 +5,7 @@
 
 import { nextIndexIsInRange } from '../../checks/properties/append-replies.ts';
 import type { Step } from '../../cluster/step.ts';
-import { snapshotOf, voteOf } from '../../meaning/fields.ts';
+import { snapshotOf, voteOf } from '../../node-readers/fields.ts';
 import type { ClientAnswer, NodeId, Write } from '../../node/contract.ts';
 import { sayDefaultIn as adviseOnZeroThatDeletesLog } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';

@@ -2,7 +2,7 @@
 // file looks for such omissions in a failing run. The protocol allows each of them, so the sentence
 // that we return only states the fact, and blames nothing.
 
-import { messageField } from '../../meaning/messages.ts';
+import { messageField } from '../../node-readers/messages.ts';
 import { logOf } from '../../node/log.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';

@@ -4,7 +4,7 @@
 
 import type { Step } from '../../cluster/step.ts';
 import { usesRules } from '../../exercise/rule-source.ts';
-import { successOf } from '../../meaning/messages.ts';
+import { successOf } from '../../node-readers/messages.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../../student-code/errors.ts';

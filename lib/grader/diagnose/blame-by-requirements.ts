@@ -3,7 +3,7 @@
 // explain the failure. A requirement is one demand of the paper or the dissertation, such as an
 // item of Figure 2, together with the names of the reference rules that may be responsible for it.
 
-import { isPreVoteReply, isVoteReply } from '../../meaning/messages.ts';
+import { isPreVoteReply, isVoteReply } from '../../node-readers/messages.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { findQuotedRule } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';

@@ -3,7 +3,7 @@
 // before. These are observations of the run, and blame nobody. "Late" steps are those in the second
 // half of the wait, by when a healthy cluster has settled.
 
-import { messageField, isVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
+import { messageField, isVoteReply, voteGrantedOf } from '../../node-readers/messages.ts';
 import { listSentMessages } from '../../checks/effects.ts';
 import type { Fact } from '../../checks/property.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';

@@ -6,7 +6,7 @@
 // its steps. A message's `sentAt` and `endsAt` are step numbers. `endsAt` is its arrival or loss,
 // and is undefined if it is still in flight when the run ends.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { isReply } from '../../node/contract.ts';

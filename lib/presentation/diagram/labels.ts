@@ -4,7 +4,7 @@
 // penalties, which matter only relative to each other. "Quiet" arrows are the faint ones, and
 // "marks" are boxes that labels should not cover, such as the dots on the nodes' lifelines.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { isReply } from '../../node/contract.ts';
 import { isRoutine } from '../narrator/messages.ts';
 import { pictureColor } from '../picture/colors.ts';

@@ -4,7 +4,7 @@
 // run, steps far from any label may be "folded" into a single row.
 // If `header.log` is set, the trace comes from a real system's log instead of a simulation.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { fieldOf, listFieldEntries } from '../moment/step-summary.ts';
 import { listTraceMoments } from '../moment/moment.ts';
 import { isHeartbeat } from '../narrator/messages.ts';

@@ -2,7 +2,7 @@
 // of a step (../narrator/) leaves out some of the values that decide it, such as a stale term or
 // the end of a candidate's log, and these texts add them. A sentence that does not apply is ''.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import type { World } from '../../cluster/world.ts';
 import type { Message, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';

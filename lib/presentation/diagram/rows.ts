@@ -5,7 +5,7 @@
 // A "turning point" is a step with a title. A step's `act` is what happens in it, such as a
 // delivery or a timeout. Its `event` is what the node handles, and its `effects` are the response.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { heartbeatInterval } from '../../cluster/random.ts';
 import { fieldOf } from '../moment/step-summary.ts';
 import { listTraceMoments } from '../moment/moment.ts';

@@ -4,7 +4,7 @@
 // A "world" is the cluster's state, and a "moment" is a step with the worlds before and after it.
 // Tallies are read from the nodes' states, which may lack fields or follow faulty rules.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';

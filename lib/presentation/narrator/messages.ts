@@ -1,7 +1,7 @@
 // Gives messages the short labels that pictures put on their arrows, such as "vote for me", and
 // tells routine messages from interesting ones. It covers the messages of Raft and of Paxos.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { fieldOf } from '../moment/step-summary.ts';
 import type { Message } from '../../node/contract.ts';
 import type { Entry } from '../../node/log.ts';

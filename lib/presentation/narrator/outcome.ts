@@ -2,7 +2,7 @@
 // "B moves to term 2 and votes for A." Most of it is first listed as verb phrases, such as
 // `['vote', 'for A']`, which changes.ts conjugates and joins.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { ClientAnswer, Message, NodeId, NodeState } from '../../node/contract.ts';

@@ -3,7 +3,7 @@
 // conditions. A step records which rules fired and which condition failed, and those names select
 // the explanation.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import type { NodeEvent, NodeState, RuleOutcome } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import type { StepSummary } from '../moment/step-summary.ts';

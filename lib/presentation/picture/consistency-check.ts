@@ -2,7 +2,7 @@
 // index and term of the entry before its new entries, and the follower rejects the message unless
 // its own log has an entry with that index and term.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { fieldOf } from '../moment/step-summary.ts';
 import { formatShortLabel } from '../narrator/messages.ts';
 import type { Message, NodeId } from '../../node/contract.ts';

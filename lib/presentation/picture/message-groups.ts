@@ -6,7 +6,7 @@
 // for reads. `scene.awaited` has the ids of the messages whose fate the story will narrate,
 // `scene.leftover` those that never arrive, and `scene.since` is the previous picture's cluster.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
 import type { InFlightMessage, World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';

@@ -2,7 +2,7 @@
 // pictures draw those and leave out the rest. A feature of any one moment (the cluster after a
 // step) counts for the whole run, so that the layout stays the same from picture to picture.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { fieldOf, listFieldEntries } from '../moment/step-summary.ts';
 import type { Moment } from '../moment/moment.ts';
 import { findMajorityOverlap } from '../moment/overlap.ts';

@@ -3,7 +3,7 @@
 // Steps that only set the scene, or that repeat an earlier step, are shown without their rules.
 // A turning point is a step with a title, and `prologue` marks a step that leads up to the story.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { listTraceMoments } from '../moment/moment.ts';
 import { listTurningPoints } from '../narrator/turning-points.ts';
 import { listViolationFacts } from '../../checks/property.ts';

@@ -3,7 +3,7 @@
 // the rules that fired, and what each rule changed. passages.ts decides how much detail a step
 // gets. The author's notes are left out, because the turning points tell the same story.
 
-import { isNo } from '../../meaning/messages.ts';
+import { isNo } from '../../node-readers/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { listTraceMoments } from '../moment/moment.ts';
 import { narrateStep } from '../narrator/narrator.ts';

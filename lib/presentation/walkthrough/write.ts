@@ -3,7 +3,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readPackageFile } from '../../root.ts';
+import { readPackageFile } from '../../files/root.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { writeAtomically } from '../../trace/files.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';

@@ -7,7 +7,7 @@
 // no node's. A local state is a "server" (a node's state, disk, and timers) and the messages that
 // it has sent. Local states, servers, messages, and sets of messages are all integer ids.
 
-import { isVoteReply } from '../../meaning/messages.ts';
+import { isVoteReply } from '../../node-readers/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { LocalSteps } from './local-steps.ts';
 import { outOfBoundsId } from './node-steps.ts';

@@ -15,7 +15,7 @@ import { scriptedTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
 import { nodeStepOf } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
-import { readPackageFile } from '../../root.ts';
+import { readPackageFile } from '../../files/root.ts';
 import { listTraceMoments } from '../../presentation/moment/moment.ts';
 import { deriveTurningPoints } from '../../presentation/narrator/turning-points.ts';
 import { normalizeTrace } from '../../trace/readable.ts';

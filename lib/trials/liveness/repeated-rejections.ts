@@ -3,7 +3,7 @@
 // than one batch (the most entries that the leader sends at once). The scripts steer three nodes
 // (see drivers/steering.ts): A ends up as the leader, B crashes, and C is the follower.
 
-import { messageField, mayBeRejection } from '../../meaning/messages.ts';
+import { messageField, mayBeRejection } from '../../node-readers/messages.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import { measureBatchSize } from '../drivers/batch-size.ts';

@@ -4,7 +4,7 @@
 // drops each message that a script neither delivers nor delays. In its calls, the first node is the
 // one that acts: `elect('C', 'A', 'B')` elects C with the votes of A and B.
 
-import { mayBeRejection, successOf } from '../../meaning/messages.ts';
+import { mayBeRejection, successOf } from '../../node-readers/messages.ts';
 import type { Envelope } from '../../cluster/step.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId } from '../../node/contract.ts';

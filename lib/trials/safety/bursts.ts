@@ -4,7 +4,7 @@
 // the next burst. These runs have no deadlines, so even with a slow node, logs can match and
 // diverge for more entries than one AppendEntries carries. burst-cases.ts lists the variations.
 
-import { messageEntriesOf } from '../../meaning/messages.ts';
+import { messageEntriesOf } from '../../node-readers/messages.ts';
 import type { Random, Timing } from '../../cluster/random.ts';
 import { heartbeatInterval, createSeededTiming } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';

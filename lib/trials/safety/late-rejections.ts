@@ -3,8 +3,8 @@
 // whose IDs are in `lateIds` stay in flight until `deliverInOrder` is called without that set. Its
 // option `keepsCopyOf` duplicates the matching messages, and adds the copies to the set.
 
-import { nextIndexesOf } from '../../meaning/fields.ts';
-import { mayBeRejection } from '../../meaning/messages.ts';
+import { nextIndexesOf } from '../../node-readers/fields.ts';
+import { mayBeRejection } from '../../node-readers/messages.ts';
 import { roundTripsToRecover } from '../../checks/properties/append-replies.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';

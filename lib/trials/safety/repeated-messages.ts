@@ -7,7 +7,7 @@
 // A `Steering` plays the network and the timers. `missGoal` ends the script without a failure.
 
 import type { Envelope } from '../../cluster/step.ts';
-import { messageEntriesOf, mayBeRejection } from '../../meaning/messages.ts';
+import { messageEntriesOf, mayBeRejection } from '../../node-readers/messages.ts';
 import type { Message } from '../../node/contract.ts';
 import { Steering } from '../drivers/steering.ts';
 import type { ShortRun } from '../trial.ts';

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import * as api from '../../../apps/api/index.ts';
 import { listProjectFilesIn } from '../../../apps/generate/walkthroughs/files.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import { createEmptyFolder } from '../database/folders.ts';
 

@@ -3,7 +3,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 
 /** Writes the examples, and a node for them to import as my-raft.ts. Returns their file names. */
 export function writeExamples(folder: string): string[] {

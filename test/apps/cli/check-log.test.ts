@@ -11,7 +11,7 @@ import test from 'tape';
 import { checkLogs, logTopicHeadings } from '../../../apps/cli/check-log.ts';
 import { formatTerminalSummary } from '../../../apps/cli/common/log-files.ts';
 import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createEmptyFolder } from '../database/folders.ts';
 import { readLogLines } from '../etcd-logs/logs.ts';
 import { longTest } from '../../tiers.ts';

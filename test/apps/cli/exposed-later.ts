@@ -2,7 +2,7 @@
 
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { solutionText, fillInRules } from './solutions.ts';
 

@@ -7,7 +7,7 @@ import { formatRuleHint, formatGapList } from '../../../apps/cli/hint.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { listGaps, findTodoLines } from '../../../lib/exercise/gaps.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { chapterNamed } from '../../support.ts';
 import { createFolderWith } from '../grader/handed-in.ts';
 import { runCliIn } from './command.ts';

@@ -17,7 +17,7 @@ import {
 import { listSubmissionContents } from '../../../apps/grader/intake/contents.ts';
 import type { IntakeFolder } from '../../../apps/grader/intake/items.ts';
 import { openIntakeItem } from '../../../apps/grader/intake/items.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createFolderWith } from '../grader/handed-in.ts';
 import { scratchFolder } from '../stress/command.ts';
 import { longTest } from '../../tiers.ts';
@@ -162,7 +162,7 @@ test('a source is reported if it is a path outside the project, which a clone wo
 longTest('if our code is started as an ES module, it tells the user to run it with tsx', (t) => {
   // A newer Node.js loads a TypeScript file as an ES module. This bundle imitates that.
   const cwd = scratchFolder(t);
-  const entryPoints = [join(packageRoot, 'lib/root.ts')];
+  const entryPoints = [join(packageRoot, 'lib/files/root.ts')];
   const outfile = join(cwd, 'run.mjs');
   buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node' });
 

@@ -3,7 +3,7 @@
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { createFolderWith } from '../grader/handed-in.ts';
 import { cliPath, envOutsideNpm } from './command.ts';

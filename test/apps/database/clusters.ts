@@ -8,7 +8,7 @@ import { Client } from '../../../apps/database/client.ts';
 import type { ClusterFile } from '../../../apps/database/cluster-file.ts';
 import { readClusterFile } from '../../../apps/database/cluster-file.ts';
 import { ClusterProcesses } from '../../../apps/database/processes.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 
 /** What a test does while the cluster runs. */
 type Use = (processes: ClusterProcesses, client: Client) => Promise<void>;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { lockNodeFolder } from '../../../apps/database/folder.ts';
 import { tryLock } from '../../../apps/database/lock.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createEmptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { clients } from '../../../chapters/09-clients/clients.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { withCluster } from './clusters.ts';
 import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
 

@@ -9,10 +9,10 @@ import type { LogCheckReport } from '../../../apps/etcd-logs/check-trace.ts';
 import { checkEventLog } from '../../../apps/etcd-logs/check-trace.ts';
 import { readServerLogs } from '../../../apps/etcd-logs/server-logs/facts.ts';
 import { summarizeServerLogs } from '../../../apps/etcd-logs/server-logs/summary.ts';
-import type { LineSource } from '../../../lib/lines.ts';
+import type { LineSource } from '../../../lib/files/lines.ts';
 import type { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 
 /** Reads one of the traces that were recorded in docs/etcd-logs, such as 'killed' or 'split'. */
 export const readLogLines = (name: string): readonly string[] =>

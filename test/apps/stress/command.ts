@@ -11,7 +11,7 @@ import { text } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { stressChecks } from '../../../apps/stress/judge/checks.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { claimBuildFolder } from './build-folders.js';
 

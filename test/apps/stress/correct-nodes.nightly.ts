@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { hasGo, inParallel, testLabFolder, testNodeCommand, runStress } from './command.ts';
 
 /** Flags of the JavaScript node that change its behavior, but keep it correct. */

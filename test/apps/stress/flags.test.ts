@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { checkFlagsOfRun } from '../../../apps/cli/stress/flags.ts';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { runStress } from './command.ts';
 import { longTest } from '../../tiers.ts';
 

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { testLabFolder, runStress, readGzipped } from './command.ts';
 import { nothingIsBroken } from '../../phrases.ts';

@@ -14,7 +14,7 @@ import { judgeRecording } from '../../../apps/stress/judge/groups.ts';
 import { readRecordingHeader } from '../../../apps/stress/judge/recording.ts';
 import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { summarizeStressRun } from '../../../apps/stress/report/summary.ts';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { rulesByBug, rulesByLabOnlyBug, runStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
 

@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { chapter } from '../../../chapters/04-replication/teaching/chapter.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { runCliIn } from '../../apps/cli/short-gradings.ts';
 import { createFolderWith } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../attacks/student.ts';

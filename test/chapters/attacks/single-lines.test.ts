@@ -6,7 +6,7 @@ import test from 'tape';
 import { readMergedSolution } from '../../../apps/generate/exercises/exercises.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { loadExercise, withEdits } from '../../bugs/edited.ts';
 import { chapterNamed } from '../../support.ts';
 import { storyOf } from './check-attacks.ts';

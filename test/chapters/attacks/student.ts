@@ -6,7 +6,7 @@ import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { listTodoCalls } from '../../../lib/exercise/gaps.ts';
 import { flattenTree, childOf, parseSyntaxTree } from '../../../lib/exercise/lezer-tree.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 
 /** What replaces a todo, or the whole body of the function that has it. */
 type Code = string | { readonly body: string };

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { buildSync } from 'esbuild';
 import test from 'tape';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { runCliIn } from '../../apps/cli/command.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';

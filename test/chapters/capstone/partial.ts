@@ -5,7 +5,7 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import type { RaftNode } from '../../../lib/node/contract.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 
 type Cut = readonly [part: RegExp, instead: string];
 

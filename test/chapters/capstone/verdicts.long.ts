@@ -11,7 +11,7 @@ import { judgeJob } from '../../../apps/grader/jobs/judge-job.ts';
 import { termIsWrittenFirst } from '../../../lib/checks/properties/persistence.ts';
 import { harmRunNameOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/describe/harm-runs.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 

@@ -16,7 +16,7 @@ import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { findTypeMistakes } from '../../../lib/type-check/type-mistakes.ts';
 import { settleForSafeNode } from '../../../lib/grader/score/attack-credit.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { createInProcessWorkers } from '../../apps/cli/in-process.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { inThisPart } from '../../tiers.ts';

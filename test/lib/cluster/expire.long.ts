@@ -16,7 +16,7 @@ import { chapters } from '../../../chapters/chapters.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import { makeMove, listPossibleMoves } from '../../../lib/cluster/moves.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { holdsLease } from '../../../lib/presentation/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 

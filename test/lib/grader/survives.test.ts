@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { underTest } from '../../../apps/api/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
-import { packageRoot, readPackageFile } from '../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { compileSuiteFile } from '../../../apps/grader/course/suite-file.ts';
 import { envOutsideNpm, runCliIn } from '../../apps/cli/command.ts';
 import { createFolderWith } from '../../apps/grader/handed-in.ts';

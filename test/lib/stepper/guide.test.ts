@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createStepperView } from '../../../lib/stepper/keys.ts';
 import { createStepperSession } from '../../../lib/stepper/session.ts';
 import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { createFolderWith } from '../../apps/grader/handed-in.ts';
 
 const runInPackage = (command) =>

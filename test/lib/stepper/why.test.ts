@@ -6,7 +6,7 @@ import test from 'tape';
 import { withoutNoOp } from '../../../chapters/06-partitions/teaching/without-no-op.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { findRuleInModule } from '../../../lib/exercise/rule-source.ts';
-import { readPackageFile } from '../../../lib/root.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { hideExerciseSpoilers, buildUnsolvedView } from '../../../lib/stepper/exercise.ts';
 import { findPackageRuleSource } from '../../../lib/stepper/sources.ts';
 import { sceneNamed, screenAt } from './scenes.ts';

@@ -3,7 +3,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { resolveWorkingFolder } from '../../../lib/terminal/working-folder.ts';
 
 const userFolder = join(packageRoot, 'chapters/03-voting');

@@ -3,7 +3,7 @@
 
 import { join, relative } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../lib/root.ts';
+import { packageRoot } from '../../../lib/files/root.ts';
 import { typeCheck } from '../../../lib/type-check/type-check.ts';
 import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../support.ts';

@@ -1,7 +1,7 @@
 // Reads the lines of a file that a reader has given us, gzipped or not.
 
-import type { LineSource } from '../../../../lib/lines.ts';
-import { isGzipped, readLineBatches } from '../../../../lib/lines.ts';
+import type { LineSource } from '../../../../lib/files/lines.ts';
+import { isGzipped, readLineBatches } from '../../../../lib/files/lines.ts';
 
 export async function openFileAsSource(file: File): Promise<LineSource> {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());

@@ -5,7 +5,7 @@ import { findMismatchStep } from '../../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
-import { describeFileTooLarge } from '../../../../lib/saved-text.ts';
+import { describeFileTooLarge } from '../../../../lib/files/saved-text.ts';
 import { maxTraceBytes, parseTrace } from '../../../../lib/trace/format.ts';
 import { normalizeTrace } from '../../../../lib/trace/readable.ts';
 import type { Trace } from '../../../../lib/trace/trace.ts';

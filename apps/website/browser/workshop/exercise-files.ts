@@ -9,7 +9,7 @@ import {
   decodeSavedText,
   sourceLimitText,
   stripMarkdownFence,
-} from '../../../../lib/saved-text.ts';
+} from '../../../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../../../lib/chapter/files.ts';
 
 /** Texts by the name of a chapter, or `capstone`. */

@@ -1,7 +1,7 @@
 // Hands grading requests to web workers, and caches their answers, so that an unchanged program is
 // not graded again. There is one worker at first, and another is started whenever all are busy.
 
-import { LruCache } from '../../../../lib/lru-cache.ts';
+import { LruCache } from '../../../../lib/grader/lru-cache.ts';
 import { WorkerClient } from './worker-client.ts';
 import type { GradingRequest, GradingWorkerRequest, GradingResponse } from './grading-worker.ts';
 

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Parser } from 'tap-parser';
 import test from 'tape';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { cliPath, envOutsideNpm, runCliIn } from '../command.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { createClusterConfig } from '../../../../apps/cli/database/cluster.ts';
 import { port } from '../../database/clusters.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 
 test('a node with a damaged disk.log says so, leaves the file alone, and has exit code 2', (t) => {

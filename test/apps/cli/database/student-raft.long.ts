@@ -9,7 +9,7 @@ import test from 'tape';
 import { createClusterConfig } from '../../../../apps/cli/database/cluster.ts';
 import { writeClusterFile } from '../../../../apps/database/cluster-file.ts';
 import { exerciseFile, lessonFile } from '../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
 import { startInteractiveCli } from '../../database/terminal.ts';

@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-program.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';

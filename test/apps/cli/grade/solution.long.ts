@@ -11,7 +11,7 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../short-gradings.ts';
 

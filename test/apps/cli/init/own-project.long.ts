@@ -10,7 +10,7 @@ import {
   listMarkdownPages,
 } from '../../../../apps/generate/walkthroughs/files.ts';
 import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { runCliIn } from '../short-gradings.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { votesTwice } from '../../stress/report/moments.ts';
 import { runStress, scratchFolder } from '../../stress/command.ts';
 

@@ -11,7 +11,7 @@ import { layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../../lib/grader/score/score.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 
 /**

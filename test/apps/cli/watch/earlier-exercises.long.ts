@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { loadOpeningFromFile } from '../../../../apps/grader/student-runs.ts';
 import { findRuleSource } from '../../../../lib/exercise/earlier-exercises.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { filesOf } from '../../../released/files.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';

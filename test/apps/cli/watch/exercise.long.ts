@@ -3,7 +3,7 @@
 // and how it is shown. An "attack" is a short scripted run that exposes a mistake in one rule.
 
 import test from 'tape';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';

@@ -11,7 +11,7 @@ import { buildSolvedAnswer } from '../../../../apps/cli/watch/solved.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';

@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { parseChapterNumber, lessonFile } from '../../../../lib/chapter/files.ts';
 
 // <!-- picture: 01-roles/two-leaders --> … <!-- /picture -->

@@ -4,7 +4,7 @@
 import test from 'tape';
 import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-plans.ts';
 import { lessonFile } from '../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { escapeMarkdown } from '../../../../lib/presentation/walkthrough/markdown.ts';
 
 test("a lesson shows each note in its rule's card, even if the exercise provides that rule", (t) => {

@@ -4,7 +4,7 @@
 import test from 'tape';
 import { listMarkdownPages } from '../../../../apps/generate/walkthroughs/files.ts';
 import { renderMainPicture } from '../../../../apps/generate/walkthroughs/pictures.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { runNamed } from '../../../support.ts';
 
 test("each still picture is followed by a caption that repeats the picture's alt text", (t) => {

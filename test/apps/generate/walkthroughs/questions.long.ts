@@ -6,7 +6,7 @@ import test from 'tape';
 import { readProjectFileIfExists } from '../../../../apps/generate/walkthroughs/files.ts';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
 import { buildSiteSearchEntries } from '../../../../apps/website/html/site.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createSectionSearch } from '../../../../apps/website/browser/site-search/find-sections.ts';
 
 const entries = buildSiteSearchEntries();

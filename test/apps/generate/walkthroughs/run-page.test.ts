@@ -13,7 +13,7 @@ import {
 import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 
 // The recipe is a heading, a code block that defines `lostRequest`, and a list of instructions.
 const [, recipeCode, recipeInstructions] = /## Add a scenario\n.*?```ts\n(.*?)```(.*?)\n#/s.exec(

@@ -5,7 +5,7 @@
 import { posix } from 'node:path';
 import test from 'tape';
 import { listMarkdownPages, listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 
 function readRun(file: string) {
   const lines = readPackageFile(file).trim().split('\n');

@@ -13,7 +13,7 @@ import { Run } from '../../../../lib/cluster/run.ts';
 import { analyzeLogPuzzle } from '../../../../lib/log-puzzles/analyze.ts';
 import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
 import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { buildNodesForMissingPart } from '../../../../lib/search/missing-part.ts';
 import { variantMyths } from '../../../../myths/myths.ts';
 import { paperProperties } from '../../../../myths/runs.ts';

@@ -15,7 +15,7 @@ import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { paperTest, safetyTest } from '../../../../lib/grader/score/score.ts';
 import { runSuite } from '../../../../lib/grader/suite.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { gradeBriefly } from '../../cli/short-gradings.ts';

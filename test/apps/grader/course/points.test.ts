@@ -9,7 +9,7 @@ import {
   resolveAssignmentPoints,
 } from '../../../../apps/grader/course/points.ts';
 import { validatePointsManifest } from '../../../../lib/grader/report/manifest.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { assignment } from '../../../lib/grader/made-up.ts';
 
 /** A made-up chapter with five built-in tests: idea, second, third, paper, and safety. */

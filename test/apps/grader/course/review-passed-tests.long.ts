@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import '../../../../bin/refresh.js';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { envOutsideNpm, runCliIn } from '../../cli/command.ts';
 import { createFolderWith } from '../handed-in.ts';

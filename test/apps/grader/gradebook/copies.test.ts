@@ -5,7 +5,7 @@ import test from 'tape';
 import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies.ts';
 import { fillInExercise } from '../../../../apps/generate/exercises/exercises.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';

@@ -27,7 +27,7 @@ import { findLatestWork } from '../../../../apps/grader/gradebook/latest-work.ts
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';

@@ -12,7 +12,7 @@ import {
   isBlankStarter,
 } from '../../../../apps/grader/intake/choose-program.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 

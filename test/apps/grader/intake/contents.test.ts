@@ -12,7 +12,7 @@ import {
 } from '../../../../apps/grader/intake/contents.ts';
 import { openIntakeItem } from '../../../../apps/grader/intake/items.ts';
 import { untar } from '../../../../apps/grader/intake/tar.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 

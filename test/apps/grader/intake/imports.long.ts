@@ -10,7 +10,7 @@ import { openSubmissionAtPath } from '../../../../apps/grader/submission/submiss
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { linkSubmittedSource } from '../../../../lib/student-code/submitted.ts';
 import { typeCheck } from '../../../../lib/type-check/type-check.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';

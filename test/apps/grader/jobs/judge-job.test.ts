@@ -8,7 +8,7 @@ import { readMergedSolution } from '../../../../apps/generate/exercises/exercise
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 
 const listStatuses = (results) => results.map(({ id, status }) => [id, status]);

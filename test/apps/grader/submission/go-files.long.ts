@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
 import { findBegunCapstoneFile } from '../../../../apps/grader/capstone.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { runCliIn } from '../../cli/short-gradings.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';

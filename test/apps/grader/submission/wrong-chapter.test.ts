@@ -7,7 +7,7 @@ import { findOtherChapter } from '../../../../apps/grader/submission/wrong-chapt
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 
 /** The name of the chapter to which the text belongs instead of the graded one, if any. */

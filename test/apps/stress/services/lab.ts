@@ -4,7 +4,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { testLabFolder, scratchFolder } from '../command.ts';
 
 /** Returns a temporary `src` folder with the packages raft, kvraft, and shardkv. */

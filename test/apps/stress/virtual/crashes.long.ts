@@ -8,7 +8,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'tape';
 import { openLogSource } from '../../../../apps/cli/common/log-files.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { recordingFormat, recordingVersion } from '../../../../apps/stress/judge/recording.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';

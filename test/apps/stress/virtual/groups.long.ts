@@ -6,7 +6,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';

@@ -5,7 +5,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';

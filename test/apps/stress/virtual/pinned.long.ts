@@ -7,7 +7,7 @@ import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { parseFaultList } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';

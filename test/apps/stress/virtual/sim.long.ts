@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { copyLab, virtualTimeImports } from '../../../../apps/stress/lab/copy.ts';
 import { compileLab } from '../../../../apps/stress/lab/go.ts';
 import {

@@ -6,7 +6,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { replaceInFile, recordingOf, stressLab, readGzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';

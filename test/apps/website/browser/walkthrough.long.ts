@@ -6,7 +6,7 @@ import { posix } from 'node:path';
 import { readFileSync } from 'node:fs';
 import test from 'tape';
 import { listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { builtSite } from '../built.ts';
 import { listOutOfSight, screens, visit } from './in-browser.ts';
 

@@ -10,7 +10,7 @@ import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
 import { serveSiteFolder } from '../../../../apps/cli/notebook.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { builtSite } from '../built.ts';
 
 const skip =

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { highlightTypeScript, highlightDiff } from '../../../../apps/website/html/highlight.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 
 test('keywords, strings, numbers and comments get a color, and names do not', (t) => {
   const html = highlightTypeScript("// say\nconst text: string = `a ${x} b` + 'c' + 1; /* end */");

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import test from 'tape';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { splitCommand } from '../../../../lib/grader/child-process/command.ts';
 import { spawnWithPipes, ProgramProcess } from '../../../../lib/grader/child-process/process.ts';
 import { RelayedPipes } from '../../../../lib/grader/child-process/relayed-pipes.ts';

@@ -11,7 +11,7 @@ import { isCommandInstalled } from '../../../../apps/grader/submission/toolchain
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/child-process/process.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 /**

@@ -8,7 +8,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { withRenamedFields } from './renamed.ts';
 
 /** Maps the place of each field in the tables of docs/protocol.md to `{ isOptional }`. */

@@ -4,7 +4,7 @@
 import test from 'tape';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { findFunctionUseByRule } from '../../../../lib/grader/describe/assigned-functions.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 
 /**
  * Lists "<rule> uses <function>" for the rules that students write in all chapters. `fillIn` turns

@@ -14,7 +14,7 @@ import { parseProgramCommands } from '../../../../apps/grader/submission/program
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 

@@ -9,7 +9,7 @@ import { grade } from '../../../../apps/api/grade.ts';
 import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { ProgramEnded } from '../../../../lib/grader/child-process/process.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';

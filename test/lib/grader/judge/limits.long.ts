@@ -13,7 +13,7 @@ import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const voting = assignmentNamed('03-voting');

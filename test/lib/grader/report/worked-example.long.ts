@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { gradeInProcess } from '../../../apps/cli/in-process.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 

@@ -7,7 +7,7 @@ import { voting } from '../../../../chapters/03-voting/voting.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 import { isNightly, longTest } from '../../../tiers.ts';

@@ -8,7 +8,7 @@ import { spawn } from '@lydell/node-pty';
 import test from 'tape';
 import { compileSuiteFile } from '../../../../apps/grader/course/suite-file.ts';
 import { runSuite } from '../../../../lib/grader/suite.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { cliPath, envOutsideNpm, runCliIn } from '../../../apps/cli/command.ts';
 import { shortGradingEnv } from '../../../apps/cli/short-gradings.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';

@@ -2,7 +2,7 @@
 // The code behind that command hands its process to tape, so each call starts a new process.
 
 import { spawnSync } from 'node:child_process';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 
 /**
  * Both arguments are source text. `node` is an expression that can use `ours`, our solution.

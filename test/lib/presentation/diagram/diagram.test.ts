@@ -20,7 +20,7 @@ import { collectSentMessages } from '../../../../lib/presentation/diagram/messag
 import { estimateDiagramTextWidth } from '../../../../lib/presentation/diagram/text-layout.ts';
 import { formatShortLabel } from '../../../../lib/presentation/narrator/messages.ts';
 import { termColor } from '../../../../lib/presentation/picture/colors.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { memoizePerTrace, computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import { runNamed, shownRuns, traceOf } from '../../../support.ts';

@@ -13,7 +13,7 @@ import { Visit } from '../../../../chapters/tour/stop.ts';
 import { stops } from '../../../../chapters/tour/stops.ts';
 import { findReplayMismatch } from '../../../../lib/chapter/replay.ts';
 import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { drawTimerBar } from '../../../../lib/stepper/drawing/asides.ts';
 import { buildSceneAtStop, buildLoadedRun } from '../../../../lib/stepper/loaded-run.ts';
 import { makeRunInteractive } from '../../../../lib/stepper/interactive-run.ts';

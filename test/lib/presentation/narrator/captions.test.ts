@@ -3,7 +3,7 @@
 // A world is the cluster's state, and a moment is a step with the worlds before and after it.
 
 import test from 'tape';
-import { isNo } from '../../../../lib/meaning/messages.ts';
+import { isNo } from '../../../../lib/node-readers/messages.ts';
 import { persistence } from '../../../../chapters/08-persistence/persistence.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
 import { Run } from '../../../../lib/cluster/run.ts';

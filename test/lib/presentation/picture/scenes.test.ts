@@ -8,7 +8,7 @@ import test from 'tape';
 import { listFilesRecursively } from '../../../../apps/generate/walkthroughs/files.ts';
 import { createLiveRun, playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import {
   listTraceMoments,
   electionTimerFraction,

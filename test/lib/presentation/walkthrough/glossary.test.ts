@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import {
   glossaryFile,
   glossaryTermPatterns,

@@ -12,7 +12,7 @@ import { listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files
 import { chapters } from '../../../../chapters/chapters.ts';
 import { listTraceMoments, markViolation } from '../../../../lib/presentation/moment/moment.ts';
 import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
 import { escapeMarkdown } from '../../../../lib/presentation/walkthrough/markdown.ts';
 import { createEmptyFolder } from '../../../apps/database/folders.ts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import '../../../../bin/refresh.js';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { runCliIn } from '../../../apps/cli/short-gradings.ts';
 import { createEmptyFolder } from '../../../apps/database/folders.ts';
 import { forgetfulVoterSource } from '../../../grading-guide.ts';

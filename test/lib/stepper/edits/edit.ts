@@ -3,7 +3,7 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { packageRoot } from '../../../../lib/root.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { openStepper } from '../../../../lib/stepper/open.ts';
 import { readPackageModule } from '../../../../lib/stepper/sources.ts';
 import { transform } from '../../../../tools/transform.js';

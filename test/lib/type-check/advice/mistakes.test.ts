@@ -6,7 +6,7 @@
 import test from 'tape';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
-import { readPackageFile } from '../../../../lib/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { findTypeMistakes } from '../../../../lib/type-check/type-mistakes.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';

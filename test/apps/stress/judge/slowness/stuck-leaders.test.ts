@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { packageRoot } from '../../../../../lib/root.ts';
+import { packageRoot } from '../../../../../lib/files/root.ts';
 import { stressChecks } from '../../../../../apps/stress/judge/checks.ts';
 import { runStress, scratchFolder, readGzipped } from '../../command.ts';
 import type { TimedScript } from './timed-script.ts';

@@ -20,7 +20,7 @@ import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { hasOutcomeFields } from '../../../../../lib/chapter/invitation.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { allFigures, clickIn, commitsOldEntry, figuresOf, maxPresses } from './figures.ts';
 
 const figuresWithExperiments = async () =>

@@ -11,7 +11,7 @@ import { database } from '../../../../../chapters/13-database/database.ts';
 import { formatTraceUnchecked } from '../../../../../lib/trace/format.ts';
 import { parseRunAddress } from '../../../../../apps/website/browser/run/address.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
-import { packageRoot } from '../../../../../lib/root.ts';
+import { packageRoot } from '../../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../../support.ts';
 import {
   goToStep,

@@ -7,7 +7,7 @@ import { chapters } from '../../../../../chapters/chapters.ts';
 import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { logOf } from '../../../../../lib/node/log.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 
 /** In a lesson's Markdown, each figure begins with a line such as `<!-- picture: late-vote -->`. */
 const markerLine = /^<!-- picture: (.+) -->$/gm;

@@ -13,7 +13,7 @@ import {
 import { findClientContradiction } from '../../../../../apps/generate/walkthroughs/contradiction.ts';
 import { precedes } from '../../../../../lib/checks/operation.ts';
 import { findLinearization } from '../../../../../lib/checks/linearizability/search.ts';
-import { packageRoot } from '../../../../../lib/root.ts';
+import { packageRoot } from '../../../../../lib/files/root.ts';
 import { readTrace } from '../../../../../lib/trace/files.ts';
 import { longTest } from '../../../../tiers.ts';
 

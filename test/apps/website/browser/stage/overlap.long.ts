@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import test from 'tape';
-import { packageRoot } from '../../../../../lib/root.ts';
+import { packageRoot } from '../../../../../lib/files/root.ts';
 import { hasBrowser, startBrowser } from '../../../../../tools/browser.ts';
 
 /** `figureWidth` is the room that a lesson has for a figure on such a screen. */

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright-core';
 import { offersAfter } from '../../../../../chapters/teaching/exercises/after-solving.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { filesOf } from '../../../../released/files.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { solutionText, fillInRules } from '../../../cli/solutions.ts';

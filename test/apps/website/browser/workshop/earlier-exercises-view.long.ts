@@ -4,7 +4,7 @@
 
 import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { commitsToLogEnd } from '../../../cli/exposed-later.ts';
 import { solutionText, fillInRules } from '../../../cli/solutions.ts';

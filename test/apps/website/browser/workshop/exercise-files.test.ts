@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readExercisesFromFile } from '../../../../../apps/website/browser/workshop/load-exercises.ts';
 import { zipExercises } from '../../../../../apps/website/browser/workshop/exercise-zip.ts';

@@ -12,7 +12,7 @@ import { chapter as backoff } from '../../../../../chapters/05-conflict-backoff/
 import { chapter as prevote } from '../../../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as paxos } from '../../../../../chapters/12-paxos/teaching/chapter.ts';
 import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/type-check/type-check.ts';
 import { solutionText, fillInRules } from '../../../cli/solutions.ts';

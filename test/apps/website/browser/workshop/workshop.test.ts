@@ -15,7 +15,7 @@ import {
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { listGaps, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
 import { findRuleAtLine } from '../../../../../lib/exercise/rule-at-line.ts';
-import { readPackageFile } from '../../../../../lib/root.ts';
+import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../../lib/chapter/scenario.ts';
 import { filesOf } from '../../../../released/files.ts';

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as esbuild from 'esbuild';
-import { packageRoot, readPackageFile } from './root.ts';
+import { packageRoot, readPackageFile } from '../files/root.ts';
 
 /**
  * Maps each file of rules to its checksums, and is generated along with the stored traces. Unlike

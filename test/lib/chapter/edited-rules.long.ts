@@ -7,13 +7,13 @@ import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
-import { ruleChecksumsFile, formatEditWarning } from '../../lib/edited-rules.ts';
-import { readPackageFile } from '../../lib/root.ts';
-import { envOutsideNpm } from '../apps/cli/command.ts';
-import { solutionText } from '../apps/cli/solutions.ts';
-import { runInPseudoTerminal } from '../pseudo-terminal.ts';
-import { chapterNamed } from '../support.ts';
-import { copyCheckout } from '../tools/checkout.ts';
+import { ruleChecksumsFile, formatEditWarning } from '../../../lib/chapter/edited-rules.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
+import { envOutsideNpm } from '../../apps/cli/command.ts';
+import { solutionText } from '../../apps/cli/solutions.ts';
+import { runInPseudoTerminal } from '../../pseudo-terminal.ts';
+import { chapterNamed } from '../../support.ts';
+import { copyCheckout } from '../../tools/checkout.ts';
 
 const checkout = mkdtempSync(join(tmpdir(), 'raft-edits-'));
 test.onFinish(() => rmSync(checkout, { recursive: true, force: true }));

@@ -2,8 +2,8 @@
 // the same wherever the chunks end, even in the middle of a character or of a line ending.
 
 import test from 'tape';
-import { readLineBatches } from '../../lib/lines.ts';
-import { longTest } from '../tiers.ts';
+import { readLineBatches } from '../../../lib/files/lines.ts';
+import { longTest } from '../../tiers.ts';
 
 async function readLines(bytes, { chunkSize }) {
   async function* chunks() {

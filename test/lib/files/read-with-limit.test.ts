@@ -5,11 +5,11 @@ import { mkdirSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { readTrace } from '../../lib/trace/files.ts';
-import { readFileWithLimit } from '../../lib/read-with-limit.ts';
-import { runCliIn } from '../apps/cli/command.ts';
-import { createEmptyFolder } from '../apps/database/folders.ts';
-import { longTest } from '../tiers.ts';
+import { readTrace } from '../../../lib/trace/files.ts';
+import { readFileWithLimit } from '../../../lib/files/read-with-limit.ts';
+import { runCliIn } from '../../apps/cli/command.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
+import { longTest } from '../../tiers.ts';
 
 const megabyte = 1_000_000;
 

@@ -16,8 +16,8 @@ if (typeof __dirname === 'undefined') {
 
 const isRunningFromSource = __filename.endsWith('.ts');
 
-/** The folder with package.json. This file is either lib/root.ts or dist/lib/root.js. */
-export const packageRoot = join(__dirname, isRunningFromSource ? '..' : '../..');
+/** The folder with package.json. This file is either lib/files/root.ts or dist/lib/files/root.js. */
+export const packageRoot = join(__dirname, isRunningFromSource ? '../..' : '../../..');
 
 /** Returns the absolute path to run for a source file: the file itself, or its copy in dist/. */
 export const resolveRuntimeFile = (source: string): string =>

@@ -1,7 +1,7 @@
 // A full cache forgets the value that was used longest ago.
 
 import test from 'tape';
-import { LruCache } from '../../lib/lru-cache.ts';
+import { LruCache } from '../../../lib/grader/lru-cache.ts';
 
 test('a full cache keeps an old value that was just read, and forgets the other', (t) => {
   const cache = new LruCache(2);
