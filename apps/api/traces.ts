@@ -4,7 +4,7 @@
 // is a node made of named rules, and its "parts" are its removable rules and conditions.
 
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { chapterIn } from '../../myths/myths.ts';
+import { chapterIn } from '../../chapters/myths/myths.ts';
 import { findPropertyHarm } from '../../lib/chapter/rubric.ts';
 import { clusterOptionsOf, findReplayMismatch } from '../../lib/chapter/replay.ts';
 import type { RuleNode } from '../../lib/rules/node.ts';

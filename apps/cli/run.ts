@@ -75,7 +75,7 @@ async function loadChapterOfTrace(file: string): Promise<Chapter> {
 
   // Some myths run a variant of a chapter's rules.
   if (header.myth !== undefined) {
-    const { chapterOf, variantMyths } = await import('../../myths/myths.ts');
+    const { chapterOf, variantMyths } = await import('../../chapters/myths/myths.ts');
     const myth = variantMyths.find(({ name }) => name === header.myth);
     if (myth) return chapterOf(myth);
   }

@@ -45,10 +45,10 @@ function searchForSource(rule: RuleInfo): RuleSource | undefined {
   return original && { ...original, actions: [], otherwise: undefined };
 }
 
-/** Searches the exports of the modules that have been loaded from chapters/ and myths/. */
+/** Searches the exports of the modules that have been loaded from chapters/. */
 function findSourceOfExport(isWanted: (value: unknown) => boolean): RuleSource | undefined {
   for (const path of Object.keys(loadedModules)) {
-    if (!/[\\/](chapters|myths)[\\/]/.test(path)) continue;
+    if (!/[\\/]chapters[\\/]/.test(path)) continue;
 
     const exported: unknown = loadedModules[path]?.exports;
     if (!isRecord(exported)) continue;
@@ -56,7 +56,7 @@ function findSourceOfExport(isWanted: (value: unknown) => boolean): RuleSource |
     const name = Object.keys(exported).find((key) => isWanted(exported[key]));
     if (name === undefined) continue;
 
-    // The module may be compiled: the source of `dist/myths/run.js` is `myths/run.ts`.
+    // The module may be compiled: the source of `dist/chapters/x.js` is `chapters/x.ts`.
     const file = relative(packageRoot, path).replaceAll('\\', '/');
     const module = readPackageModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));
     const source = module && findExportedRule(name, module);

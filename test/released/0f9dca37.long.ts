@@ -16,7 +16,7 @@ import { chapters } from '../../chapters/chapters.ts';
 import { buildPassingResult } from '../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../lib/grader/score/score.ts';
 import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
-import { variantMyths } from '../../myths/myths.ts';
+import { variantMyths } from '../../chapters/myths/myths.ts';
 import { gradeBriefly } from '../apps/cli/short-gradings.ts';
 import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { verdictOf, visit } from '../apps/website/browser/in-browser.ts';

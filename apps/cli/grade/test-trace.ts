@@ -18,7 +18,7 @@ import { quoteForShell, formatCommand } from '../../../lib/terminal/format-comma
 import { readTrace } from '../../../lib/trace/files.ts';
 import { describeReplayMismatch } from '../../../lib/trace/mismatch.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
-import { chapterIn } from '../../../myths/myths.ts';
+import { chapterIn } from '../../../chapters/myths/myths.ts';
 import { resolveInProject } from '../common/project.ts';
 
 /** A node that replays a trace, and its name in the output. */

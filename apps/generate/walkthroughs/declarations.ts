@@ -1,4 +1,4 @@
-// Generated pages quote the source code of chapters/ and myths/. This file finds the statement that
+// Generated pages quote the source code of chapters/. This file finds the statement that
 // declares a name there, and follows relative imports and re-exports to do so. It goes by syntax
 // alone, without a type checker. All paths are relative to the root of the project.
 

@@ -28,10 +28,10 @@ import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
 import { getScenarioByName } from '../../../lib/chapter/scenario.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
-import type { RefutedByRuns, RefutedBySearch, VariantMyth } from '../../../myths/myth.ts';
-import { isSearched, isUnsafe, isVariant } from '../../../myths/myth.ts';
-import { chapterOf, myths, variantMyths } from '../../../myths/myths.ts';
-import { problemOf } from '../../../myths/runs.ts';
+import type { RefutedByRuns, RefutedBySearch, VariantMyth } from '../../../chapters/myths/myth.ts';
+import { isSearched, isUnsafe, isVariant } from '../../../chapters/myths/myth.ts';
+import { chapterOf, myths, variantMyths } from '../../../chapters/myths/myths.ts';
+import { problemOf } from '../../../chapters/myths/runs.ts';
 import { listProjectFilesIn } from './files.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { createRuleDeclarationFinder } from './source.ts';
@@ -50,7 +50,7 @@ export const baselineNodeOf = (myth: VariantMyth) => myth.instead ?? chapterOf(m
 export function generateMythPages(): [file: string, text: string][] {
   const declarationOf = createRuleDeclarationFinder([
     ...gradedChapters.map(({ name }) => chapterRulesFile(name)),
-    ...listProjectFilesIn('myths').filter((file) => file !== 'myths/run.ts'),
+    ...listProjectFilesIn('chapters/myths').filter((file) => file !== 'chapters/myths/run.ts'),
   ]);
 
   const runs = variantMyths.map((myth) => ({ myth, trace: readMythTrace(myth) }));

@@ -1,10 +1,10 @@
 // Records the run that refutes each myth (a misconception about Raft) for which we have changed a
 // node's rules. The traces are stored, and myth-pages.ts makes pages from them.
 
-import type { VariantMyth } from '../../../myths/myth.ts';
-import { isSearched, isUnsafe } from '../../../myths/myth.ts';
-import { variantMyths } from '../../../myths/myths.ts';
-import { scriptedTrace, searchedTrace, shownTrace } from '../../../myths/runs.ts';
+import type { VariantMyth } from '../../../chapters/myths/myth.ts';
+import { isSearched, isUnsafe } from '../../../chapters/myths/myth.ts';
+import { variantMyths } from '../../../chapters/myths/myths.ts';
+import { scriptedTrace, searchedTrace, shownTrace } from '../../../chapters/myths/runs.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import type { GeneratedFiles } from './files.ts';

@@ -9,7 +9,7 @@ import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
 import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { renderWalkthroughPictures } from '../../../lib/presentation/walkthrough/pictures.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { chapterOf, variantMyths } from '../../../myths/myths.ts';
+import { chapterOf, variantMyths } from '../../../chapters/myths/myths.ts';
 import { pathBetween } from '../../generate/walkthroughs/links.ts';
 import { buildWalkthroughOptions } from '../../generate/walkthroughs/run-page.ts';
 

@@ -2,9 +2,9 @@
 // file reads that run from the page, and pairs it with the myth's faulty rules.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import type { VariantMyth } from '../../../../myths/myth.ts';
-import { chapterOf, variantMyths } from '../../../../myths/myths.ts';
-import { paperProperties } from '../../../../myths/runs.ts';
+import type { VariantMyth } from '../../../../chapters/myths/myth.ts';
+import { chapterOf, variantMyths } from '../../../../chapters/myths/myths.ts';
+import { paperProperties } from '../../../../chapters/myths/runs.ts';
 import { parseLiveRun } from './open-trace.ts';
 
 interface MythRun {

@@ -15,8 +15,8 @@ import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
 import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { buildNodesForMissingPart } from '../../../../lib/search/missing-part.ts';
-import { variantMyths } from '../../../../myths/myths.ts';
-import { paperProperties } from '../../../../myths/runs.ts';
+import { variantMyths } from '../../../../chapters/myths/myths.ts';
+import { paperProperties } from '../../../../chapters/myths/runs.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 

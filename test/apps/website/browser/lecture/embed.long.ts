@@ -6,7 +6,7 @@
 import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
-import { variantMyths } from '../../../../../myths/myths.ts';
+import { variantMyths } from '../../../../../chapters/myths/myths.ts';
 import { isNightly } from '../../../../tiers.ts';
 import {
   findAccessibilityProblems,

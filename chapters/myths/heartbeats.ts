@@ -1,9 +1,9 @@
 // Myths about what a follower does with an AppendEntries.
 
-import { replacing } from '../lib/rules/node.ts';
-import { rulesFor } from '../lib/rules/rule.ts';
-import type { ConflictBackoff } from '../chapters/05-conflict-backoff/conflict-backoff.ts';
-import * as chapter5 from '../chapters/05-conflict-backoff/conflict-backoff.ts';
+import { replacing } from '../../lib/rules/node.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts';
+import * as chapter5 from '../05-conflict-backoff/conflict-backoff.ts';
 import type { RefutedBySearch } from './myth.ts';
 import { nowhere } from './myth.ts';
 

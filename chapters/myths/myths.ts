@@ -1,8 +1,8 @@
 // All myths, and the chapter that each one is about.
 
-import { chapters } from '../chapters/chapters.ts';
-import type { RunAddress } from '../lib/chapter/files.ts';
-import type { Chapter } from '../lib/chapter/scenario.ts';
+import { chapters } from '../chapters.ts';
+import type { RunAddress } from '../../lib/chapter/files.ts';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { asRecorded } from './as-recorded.ts';
 import { commits } from './commits.ts';
 import { costs } from './costs.ts';

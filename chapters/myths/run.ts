@@ -1,16 +1,16 @@
-// Opens the run of a myth in the stepper: npx tsx myths/run.ts longest-log-leads
+// Opens the run of a myth in the stepper: npx tsx chapters/myths/run.ts longest-log-leads
 
 import { join } from 'node:path';
-import { createCommand, runAsMain, requireByName } from '../lib/terminal/flags.ts';
-import { openChapter } from '../lib/stepper/open.ts';
-import { traceFile } from '../lib/chapter/files.ts';
+import { createCommand, runAsMain, requireByName } from '../../lib/terminal/flags.ts';
+import { openChapter } from '../../lib/stepper/open.ts';
+import { traceFile } from '../../lib/chapter/files.ts';
 import { chapterOf, variantMyths } from './myths.ts';
 
 const names = variantMyths.map(({ name }) => name);
 
 void runAsMain(
   createCommand(
-    'npx tsx myths/run.ts',
+    'npx tsx chapters/myths/run.ts',
     'Steps through a run that shows why a claim about Raft is wrong.',
   )
     .argument('<myth>', `one of: ${names.join(', ')}`)
@@ -19,7 +19,7 @@ void runAsMain(
     .action((name: string, options: readonly string[]) => {
       const myth = requireByName(name, variantMyths, 'myth');
       const { chapter } = myth;
-      const file = join(__dirname, '..', traceFile({ chapter, scenario: name, myth: name }));
+      const file = join(__dirname, "../..", traceFile({ chapter, scenario: name, myth: name }));
       return openChapter(chapterOf(myth), ['--trace', file, ...options]);
     }),
 );

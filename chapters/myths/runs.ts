@@ -5,16 +5,16 @@ import {
   leaderCompleteness,
   logMatching,
   stateMachineSafety,
-} from '../lib/checks/properties/log.ts';
-import { electionSafety } from '../lib/checks/properties/election.ts';
-import type { Property } from '../lib/checks/property.ts';
-import { Run } from '../lib/cluster/run.ts';
-import type { Act, Step } from '../lib/cluster/step.ts';
-import type { SearchProblem } from '../lib/search/exhaustive/problem.ts';
-import { runExhaustiveSearch } from '../lib/search/exhaustive/search.ts';
-import type { RaftNode } from '../lib/node/contract.ts';
-import { recordActs, recordRun } from '../lib/chapter/scenario.ts';
-import type { Trace, TraceStep } from '../lib/trace/trace.ts';
+} from '../../lib/checks/properties/log.ts';
+import { electionSafety } from '../../lib/checks/properties/election.ts';
+import type { Property } from '../../lib/checks/property.ts';
+import { Run } from '../../lib/cluster/run.ts';
+import type { Act, Step } from '../../lib/cluster/step.ts';
+import type { SearchProblem } from '../../lib/search/exhaustive/problem.ts';
+import { runExhaustiveSearch } from '../../lib/search/exhaustive/search.ts';
+import type { RaftNode } from '../../lib/node/contract.ts';
+import { recordActs, recordRun } from '../../lib/chapter/scenario.ts';
+import type { Trace, TraceStep } from '../../lib/trace/trace.ts';
 import type {
   RefutedByFigures,
   RefutedByScript,

@@ -1,12 +1,12 @@
 // Myths about who wins an election.
 
-import { inserting, replacing } from '../lib/rules/node.ts';
-import { rulesFor } from '../lib/rules/rule.ts';
-import * as chapter3 from '../chapters/03-voting/voting.ts';
-import * as chapter4 from '../chapters/04-replication/replication.ts';
-import { electAndSettle } from '../chapters/04-replication/scenarios/elect.ts';
-import type { Replication, ReplicationState } from '../chapters/04-replication/state.ts';
-import { sendEntries, startLeading } from '../chapters/04-replication/state.ts';
+import { inserting, replacing } from '../../lib/rules/node.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import * as chapter3 from '../03-voting/voting.ts';
+import * as chapter4 from '../04-replication/replication.ts';
+import { electAndSettle } from '../04-replication/scenarios/elect.ts';
+import type { Replication, ReplicationState } from '../04-replication/state.ts';
+import { sendEntries, startLeading } from '../04-replication/state.ts';
 import type { UnsafeMyth } from './myth.ts';
 import { nowhere } from './myth.ts';
 

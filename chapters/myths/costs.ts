@@ -1,13 +1,13 @@
 // Myths that break no safety property, but cost time.
 
-import { replacing } from '../lib/rules/node.ts';
-import { rulesFor } from '../lib/rules/rule.ts';
-import { startAfter } from '../lib/chapter/start.ts';
-import * as chapter4 from '../chapters/04-replication/replication.ts';
-import { electAndSettle } from '../chapters/04-replication/scenarios/elect.ts';
-import type { Replication, ReplicationState } from '../chapters/04-replication/state.ts';
-import type { Partitions, PartitionsState } from '../chapters/06-partitions/partitions.ts';
-import * as chapter6 from '../chapters/06-partitions/partitions.ts';
+import { replacing } from '../../lib/rules/node.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import { startAfter } from '../../lib/chapter/start.ts';
+import * as chapter4 from '../04-replication/replication.ts';
+import { electAndSettle } from '../04-replication/scenarios/elect.ts';
+import type { Replication, ReplicationState } from '../04-replication/state.ts';
+import type { Partitions, PartitionsState } from '../06-partitions/partitions.ts';
+import * as chapter6 from '../06-partitions/partitions.ts';
 import type { RefutedByFigures } from './myth.ts';
 import { nowhere } from './myth.ts';
 

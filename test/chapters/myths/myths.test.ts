@@ -5,22 +5,22 @@
 
 import { readFileSync } from 'node:fs';
 import test from 'tape';
-import type { Act } from '../../lib/cluster/step.ts';
-import type { RaftNode } from '../../lib/node/contract.ts';
-import { replayBehavior } from '../../lib/chapter/replay.ts';
-import { computeStatesByStep } from '../../lib/trace/trace.ts';
-import { replacing } from '../../lib/rules/node.ts';
-import { runActs } from '../../lib/search/shorten.ts';
-import type { UnsafeMyth } from '../../myths/myth.ts';
-import { isSearched, isUnsafe } from '../../myths/myth.ts';
-import { myths, searchedMyths, variantMyths } from '../../myths/myths.ts';
-import { measure, paperProperties, refutingTrace } from '../../myths/runs.ts';
-import { readMythTrace, baselineNodeOf } from '../../apps/generate/walkthroughs/myth-pages.ts';
-import { recordMythTrace } from '../../apps/generate/walkthroughs/myth-traces.ts';
-import { ownTermOnly } from '../../myths/commit-rules.ts';
-import { costs } from '../../myths/costs.ts';
-import { replayFolder, formatShare } from '../stored-traces.ts';
-import { longTest } from '../tiers.ts';
+import type { Act } from '../../../lib/cluster/step.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import { replayBehavior } from '../../../lib/chapter/replay.ts';
+import { computeStatesByStep } from '../../../lib/trace/trace.ts';
+import { replacing } from '../../../lib/rules/node.ts';
+import { runActs } from '../../../lib/search/shorten.ts';
+import type { UnsafeMyth } from '../../../chapters/myths/myth.ts';
+import { isSearched, isUnsafe } from '../../../chapters/myths/myth.ts';
+import { myths, searchedMyths, variantMyths } from '../../../chapters/myths/myths.ts';
+import { measure, paperProperties, refutingTrace } from '../../../chapters/myths/runs.ts';
+import { readMythTrace, baselineNodeOf } from '../../../apps/generate/walkthroughs/myth-pages.ts';
+import { recordMythTrace } from '../../../apps/generate/walkthroughs/myth-traces.ts';
+import { ownTermOnly } from '../../../chapters/myths/commit-rules.ts';
+import { costs } from '../../../chapters/myths/costs.ts';
+import { replayFolder, formatShare } from '../../stored-traces.ts';
+import { longTest } from '../../tiers.ts';
 
 /** Plays the acts, skipping impossible ones. Returns the violated property of the paper, if any. */
 const findViolation = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>

@@ -1,11 +1,11 @@
 // What a myth is: something that people often say about Raft, and what shows that it is wrong.
 
-import type { Load } from '../lib/cluster/schedule.ts';
-import type { MessageFilterMode } from '../lib/search/exhaustive/problem.ts';
-import type { NodeId } from '../lib/node/contract.ts';
-import type { RuleNode } from '../lib/rules/node.ts';
-import type { Scenario } from '../lib/chapter/scenario.ts';
-import type { Shows, TurningPoint } from '../lib/trace/trace.ts';
+import type { Load } from '../../lib/cluster/schedule.ts';
+import type { MessageFilterMode } from '../../lib/search/exhaustive/problem.ts';
+import type { NodeId } from '../../lib/node/contract.ts';
+import type { RuleNode } from '../../lib/rules/node.ts';
+import type { Scenario } from '../../lib/chapter/scenario.ts';
+import type { Shows, TurningPoint } from '../../lib/trace/trace.ts';
 
 /** Stands in place of a section of the paper for a rule that only a myth has. */
 export const nowhere = 'not in the paper: a myth';

@@ -1,11 +1,11 @@
 // Myths about when an entry is committed, and who knows it.
 
-import { replacing } from '../lib/rules/node.ts';
-import * as chapter4 from '../chapters/04-replication/replication.ts';
-import { electAndSettle } from '../chapters/04-replication/scenarios/elect.ts';
-import type { ConflictBackoff } from '../chapters/05-conflict-backoff/conflict-backoff.ts';
-import * as chapter5 from '../chapters/05-conflict-backoff/conflict-backoff.ts';
-import * as chapter6 from '../chapters/06-partitions/partitions.ts';
+import { replacing } from '../../lib/rules/node.ts';
+import * as chapter4 from '../04-replication/replication.ts';
+import { electAndSettle } from '../04-replication/scenarios/elect.ts';
+import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts';
+import * as chapter5 from '../05-conflict-backoff/conflict-backoff.ts';
+import * as chapter6 from '../06-partitions/partitions.ts';
 import type { Alone } from './commit-rules.ts';
 import {
   believeTheLength,

@@ -1,13 +1,13 @@
 // The rules that the myths about commits claim.
 
-import { replacing } from '../lib/rules/node.ts';
-import { rulesFor } from '../lib/rules/rule.ts';
-import { sendEntries, startLeading } from '../chapters/04-replication/state.ts';
-import * as chapter4 from '../chapters/04-replication/replication.ts';
-import type { ConflictBackoff } from '../chapters/05-conflict-backoff/conflict-backoff.ts';
-import * as chapter5 from '../chapters/05-conflict-backoff/conflict-backoff.ts';
-import type { Partitions, PartitionsState } from '../chapters/06-partitions/partitions.ts';
-import { majorityIndex } from '../chapters/04-replication/committing.ts';
+import { replacing } from '../../lib/rules/node.ts';
+import { rulesFor } from '../../lib/rules/rule.ts';
+import { sendEntries, startLeading } from '../04-replication/state.ts';
+import * as chapter4 from '../04-replication/replication.ts';
+import type { ConflictBackoff } from '../05-conflict-backoff/conflict-backoff.ts';
+import * as chapter5 from '../05-conflict-backoff/conflict-backoff.ts';
+import type { Partitions, PartitionsState } from '../06-partitions/partitions.ts';
+import { majorityIndex } from '../04-replication/committing.ts';
 import { nowhere } from './myth.ts';
 
 const { rule, refine } = rulesFor<ConflictBackoff>();
