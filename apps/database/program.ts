@@ -5,7 +5,11 @@
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
 import { timeoutEvent } from '../../lib/node/contract.ts';
-import { AnswerTooLong, ProgramProcess, truncateOutput } from '../../lib/grader/child-process/process.ts';
+import {
+  AnswerTooLong,
+  ProgramProcess,
+  truncateOutput,
+} from '../../lib/grader/child-process/process.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { formatPageCommand } from '../../lib/terminal/format-command.ts';
 import { LogJsonCache } from './log-json-cache.ts';

@@ -29,7 +29,7 @@ import {
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { quoteForShell, formatCommand } from '../../lib/terminal/format-command.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { buildOnEarlierExercises } from './submission/earlier-exercises.ts';
+import { buildOnEarlierExercises } from './submission/build-on-own-exercises.ts';
 import { isJunkFile, SubmissionRefusedError } from './intake/items.ts';
 import { requireSubmittedNode } from './submission/load.ts';
 import type { Submission } from './submission/submissions.ts';

@@ -10,11 +10,7 @@ import { join } from 'node:path';
 import type { StudentSource } from '../exercise/earlier-exercises.ts';
 import { linkStudentSource } from '../exercise/earlier-exercises.ts';
 import type { EarlierExerciseSource, NamedSourceFile } from '../exercise/imports.ts';
-import {
-  findEarlierExerciseFile,
-  toNamesakePath,
-  resolveImportPath,
-} from '../exercise/imports.ts';
+import { findEarlierExerciseFile, toNamesakePath, resolveImportPath } from '../exercise/imports.ts';
 import { resolvePackageSource, readPackageFile } from '../files/root.ts';
 import { ProgramError } from './errors.ts';
 

@@ -14,7 +14,7 @@ import {
 
 const quickFile = 'test/a.test.ts';
 /** The book is the chapters and the myths. */
-const quickBookFile = 'test/myths/b.test.ts';
+const quickBookFile = 'test/chapters/myths/b.test.ts';
 const longFile = 'test/c.long.ts';
 const splitFiles = Object.keys(nightlyParts);
 const files = [quickFile, quickBookFile, longFile, ...splitFiles, ...longestFiles];

@@ -200,17 +200,23 @@ longTest(
 
 /** Runs a shard (a share, such as 1/2) of two small test files, with --times. */
 const runShardOfTwoFiles = (shard) =>
-  spawnSync(`npm test --silent -- node/table.test lib/grader/lru-cache.test --times --shard ${shard}`, {
-    shell: true,
-    encoding: 'utf8',
-  });
+  spawnSync(
+    `npm test --silent -- node/table.test lib/grader/lru-cache.test --times --shard ${shard}`,
+    {
+      shell: true,
+      encoding: 'utf8',
+    },
+  );
 
 longTest('two shards together run each file once, and --times prints its time', async (t) => {
   const outputs = ['1/2', '2/2'].map((shard) => runShardOfTwoFiles(shard).stdout);
 
   // --times prints a line "  <seconds> s: <file>" for each file.
   const timedFiles = outputs.flatMap((output) => output.match(/(?<=^ +[\d.]+ s: ).*/gm));
-  t.deepEqual(timedFiles.toSorted(), ['test/lib/grader/lru-cache.test.ts', 'test/lib/node/table.test.ts']);
+  t.deepEqual(timedFiles.toSorted(), [
+    'test/lib/grader/lru-cache.test.ts',
+    'test/lib/node/table.test.ts',
+  ]);
 });
 
 longTest('the third shard of two files is refused as empty, with exit code 2', async (t) => {

@@ -23,7 +23,7 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 import { probeForSessions } from '../../database/abilities.ts';
 import { readBytesOrEmpty, replaceFileDurably } from '../../database/files.ts';
-import { buildOnEarlierExercises } from '../../grader/submission/earlier-exercises.ts';
+import { buildOnEarlierExercises } from '../../grader/submission/build-on-own-exercises.ts';
 import { loadCourse } from '../../grader/course/course.ts';
 import { gradeSubmission } from '../../grader/grade.ts';
 import { loadSubmittedNode } from '../../grader/submission/load.ts';

@@ -3,7 +3,8 @@
 // 1. submissions.ts builds a Submission from the files that ../intake/ finds.
 // 2. load.ts starts one of its programs as a Raft node.
 // 3. programs.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare other languages.
-// 4. earlier-exercises.ts, suite-submission.ts, and reference-solution.ts build special cases.
+// 4. build-on-own-exercises.ts, suite-submission.ts, and reference-solution.ts build special
+//    cases.
 // 5. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
 //
 // A Submission has a program for each "assignment" that is graded. An assignment is a chapter with

@@ -2,7 +2,12 @@
 // with the search box, and a sidebar with links to the chapters and to the page's own sections.
 
 import { chapters } from '../../../chapters/chapters.ts';
-import { mythsFile, overviewPage, pathBetween, safetyPage } from '../../generate/walkthroughs/links.ts';
+import {
+  mythsFile,
+  overviewPage,
+  pathBetween,
+  safetyPage,
+} from '../../generate/walkthroughs/links.ts';
 import { capstoneLesson, parseChapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
 

@@ -6,7 +6,12 @@
 // refusal. `contact.follows` means that it certainly has, which can require one.
 
 import { voteOf } from '../../node-readers/fields.ts';
-import { messageField, isPreVote, isPreVoteReply, voteGrantedOf } from '../../node-readers/messages.ts';
+import {
+  messageField,
+  isPreVote,
+  isPreVoteReply,
+  voteGrantedOf,
+} from '../../node-readers/messages.ts';
 import type { Message, NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { list } from '../../trace/format-values.ts';

@@ -37,7 +37,9 @@ export class RelayedPipes implements Pipes {
   private errorText = '';
 
   constructor({ command, folder, env }: LaunchOptions) {
-    relay ??= new Worker(join(packageRoot, 'dist/lib/grader/child-process/relay.js'), { execArgv: [] });
+    relay ??= new Worker(join(packageRoot, 'dist/lib/grader/child-process/relay.js'), {
+      execArgv: [],
+    });
     relay.unref();
 
     const { port1, port2 } = new MessageChannel();

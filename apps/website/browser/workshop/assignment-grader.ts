@@ -16,7 +16,7 @@ import type { CheckingStage } from '../../../../lib/grader/exercise-status.ts';
 import { pickRunFailure } from '../../../../lib/grader/exercise-status.ts';
 import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { listEarlierChapters, attributeToEditorFile } from './earlier-exercises.ts';
+import { listEarlierChapters, attributeToEditorFile } from './chapters-to-build-on.ts';
 import type { GradingState } from './grading-state.ts';
 import { buildGradingFacts } from './grading-state.ts';
 import type { GradingWorkerPool } from './grading-worker-pool.ts';

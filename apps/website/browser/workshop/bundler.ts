@@ -17,7 +17,7 @@ import { listImportedPaths } from '../../../../lib/exercise/module-outline.ts';
 import type { SourceText } from '../../../../lib/exercise/merge-sources.ts';
 import { fillTodos } from '../../../../lib/exercise/merge-sources.ts';
 import type { MappedFile, SourceMap } from '../../../../lib/student-code/stack-locations.ts';
-import type { EarlierExerciseFiles } from './earlier-exercises.ts';
+import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 
 export interface BrowserBundle {
   readonly program: string;

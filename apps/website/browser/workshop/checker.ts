@@ -12,7 +12,7 @@ import { siteUrl } from '../platform/site-url.ts';
 import { AssignmentGrader } from './assignment-grader.ts';
 import type { Completion } from './completions.ts';
 import { CrossChapterGrader } from './cross-chapter-grader.ts';
-import { attributeToEditorFile } from './earlier-exercises.ts';
+import { attributeToEditorFile } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { fetchExerciseData, fetchJson } from './fetch-data.ts';
 import type { GradingState } from './grading-state.ts';
@@ -46,7 +46,7 @@ interface NextChapterJob {
   readonly cancel: () => void;
 }
 
-export class ExerciseChecker {
+export class EditorChecker {
   readonly data: Promise<ExerciseData>;
   private progress: Progress;
   /** The milestone that has most recently passed every test, as have all before it. */

@@ -22,8 +22,8 @@ import { LimitError, ProgramError } from '../../../../lib/student-code/errors.ts
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { readStorage } from '../platform/storage.ts';
 import type { BrowserBundle } from './bundler.ts';
-import type { EarlierExerciseFiles } from './earlier-exercises.ts';
-import { listEarlierChapters, buildSourceWithEarlierExercises } from './earlier-exercises.ts';
+import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
+import { listEarlierChapters, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { exerciseStorageKey } from './exercise-files.ts';
 import { fetchExerciseData } from './fetch-data.ts';

@@ -24,8 +24,8 @@ import type { Problem } from '../../../../lib/exercise/problem.ts';
 import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
 import type { SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import type { EarlierExerciseFiles } from './earlier-exercises.ts';
-import { editorFileName, buildSourceWithEarlierExercises } from './earlier-exercises.ts';
+import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
+import { editorFileName, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
 import type { GradingFailure } from './grading-failure.ts';
 import { describeFailure } from './grading-failure.ts';
 

@@ -6,7 +6,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { DecorationSet } from '@codemirror/view';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import type { Problem, ShownCode } from '../../../../lib/exercise/problem.ts';
-import { editorFileName } from './earlier-exercises.ts';
+import { editorFileName } from './chapters-to-build-on.ts';
 
 export interface EditorMarks {
   readonly lines: readonly number[];

@@ -10,7 +10,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
-import { attributeToEditorFile } from './earlier-exercises.ts';
+import { attributeToEditorFile } from './chapters-to-build-on.ts';
 import type { GradingFailure, FailingRun } from './grading-failure.ts';
 
 export interface NextChapterFailure extends Problem {

@@ -4,7 +4,7 @@
 
 import { triageTypeErrors } from '../../../../lib/grader/exercise-status.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
-import { attributeToEditorFile } from './earlier-exercises.ts';
+import { attributeToEditorFile } from './chapters-to-build-on.ts';
 import { findShownProblem } from './rule-status.ts';
 
 /** Each list is in the order of the lines. */

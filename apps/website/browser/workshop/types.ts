@@ -13,8 +13,8 @@ import { explainCompilerErrors } from '../../../../lib/type-check/advice/mistake
 import { findUnknownFields } from '../../../../lib/type-check/advice/unknown-fields.ts';
 import type { Completion } from './completions.ts';
 import { listCompletionsAt, collectIdentifiers } from './completions.ts';
-import type { EarlierExerciseFiles } from './earlier-exercises.ts';
-import { editorFileName } from './earlier-exercises.ts';
+import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
+import { editorFileName } from './chapters-to-build-on.ts';
 import type { BrowserBundle } from './bundler.ts';
 import { bundleExercise, fillTodosIfAny } from './bundler.ts';
 

@@ -6,8 +6,8 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { onStorageChange } from '../platform/storage.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
-import { ExerciseChecker } from './checker.ts';
-import { listEarlierChapters } from './earlier-exercises.ts';
+import { EditorChecker } from './checker.ts';
+import { listEarlierChapters } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
 import { exerciseStorageKey } from './exercise-files.ts';
 
@@ -35,7 +35,7 @@ export function useExerciseCheck(options: Options) {
   const [isFinal, setFinal] = useState(false);
 
   const { checker, checkAfter } = useMemo(() => {
-    const checker = new ExerciseChecker(assignments, file);
+    const checker = new EditorChecker(assignments, file);
     let controller = new AbortController();
     let timer: number | undefined;
 

@@ -4,7 +4,10 @@
 
 import { posix } from 'node:path';
 import test from 'tape';
-import { listMarkdownPages, listProjectFilesIn } from '../../../../apps/generate/walkthroughs/files.ts';
+import {
+  listMarkdownPages,
+  listProjectFilesIn,
+} from '../../../../apps/generate/walkthroughs/files.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 
 function readRun(file: string) {

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies.ts';
-import { buildOnEarlierExercises } from '../../../../apps/grader/submission/earlier-exercises.ts';
+import { buildOnEarlierExercises } from '../../../../apps/grader/submission/build-on-own-exercises.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { linkSubmittedSource } from '../../../../lib/student-code/submitted.ts';

@@ -7,7 +7,7 @@ import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
 import { judgeInFull } from '../../../../apps/grader/jobs/judge-node.ts';
 import { createProcessRunner } from '../../../../apps/grader/jobs/runner.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
-import { timedProgram } from '../../../lib/grader/sandbox/timed-program.ts';
+import { timedProgram } from '../../../lib/grader/child-process/timed-program.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 

@@ -3,7 +3,7 @@
 // the 1st, 3rd, 5th, … request in a second process, to compare the answers. That takes time, too.
 
 import test from 'tape';
-import { timedProgram } from '../sandbox/timed-program.ts';
+import { timedProgram } from './timed-program.ts';
 
 const limits = { secondsInAll: 10, secondsForStarts: 30 };
 

@@ -7,7 +7,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { formatTextReport } from '../../../../lib/grader/report/text.ts';
-import { timedProgram } from '../sandbox/timed-program.ts';
+import { timedProgram } from '../child-process/timed-program.ts';
 
 const assignment = assignmentNamed('05-conflict-backoff');
 const { init, step: correctStep } = assignment.node;

@@ -6,7 +6,7 @@ import test from 'tape';
 import {
   findEarlierMistake,
   checkWithEarlierExercises,
-} from '../../../../apps/cli/watch/earlier-exercises.ts';
+} from '../../../../apps/cli/watch/blame-earlier-exercise.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 

@@ -16,7 +16,7 @@ import {
 import { formatChapterNumbers, describeAuthorship } from '../../../lib/exercise/authorship.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { findFailingTest } from '../../../lib/grader/exercise-status.ts';
-import type { StudentRaft } from '../../grader/submission/earlier-exercises.ts';
+import type { StudentRaft } from '../../grader/submission/build-on-own-exercises.ts';
 import { buildSubmissionOpening } from '../../grader/student-runs.ts';
 import type { Submission } from '../../grader/submission/submissions.ts';
 import type { WatchAnswerBody } from './answer.ts';
