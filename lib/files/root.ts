@@ -16,7 +16,7 @@ if (typeof __dirname === 'undefined') {
 
 const isRunningFromSource = __filename.endsWith('.ts');
 
-/** The folder with package.json. This file is either lib/files/root.ts or dist/lib/files/root.js. */
+/** The folder with package.json. This file is in either lib/files/ or dist/lib/files/. */
 export const packageRoot = join(__dirname, isRunningFromSource ? '../..' : '../../..');
 
 /** Returns the absolute path to run for a source file: the file itself, or its copy in dist/. */
