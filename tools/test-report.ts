@@ -17,14 +17,14 @@ export interface FileResult {
 }
 
 /**
- * Returns the folder in whose line a test file is counted. Numbered chapters and the folders of
- * apps and lib are areas of their own, such as `test/chapters/03-voting/` and `test/lib/node/`.
- * Other files belong to their top folder, such as `test/bugs/`, or else to `test/`.
+ * Returns the folder in whose line a test file is counted. Numbered chapters, the myths, and the
+ * folders of apps and lib are areas of their own, such as `test/chapters/03-voting/` and
+ * `test/lib/node/`. Other files belong to their top folder, such as `test/bugs/`, or to `test/`.
  */
 export const areaOf = (file: string): string =>
-  /^test\/(chapters\/\d[^/]*|(apps|lib)\/[^/]+|[^/]+)\//.exec(file)?.[0] ?? 'test/';
+  /^test\/(chapters\/(\d[^/]*|myths)|(apps|lib)\/[^/]+|[^/]+)\//.exec(file)?.[0] ?? 'test/';
 
-export const isOfBook = (path: string): boolean => /^test\/(chapters\/\d|myths\/)/.test(path);
+export const isOfBook = (path: string): boolean => /^test\/chapters\/(\d|myths\/)/.test(path);
 
 export const sumResults = (results: readonly FileResult[]) => ({
   passed: results.reduce((sum, { passed }) => sum + passed, 0),

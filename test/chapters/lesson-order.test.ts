@@ -55,8 +55,7 @@ const lastSection = 'What is still broken';
 
 /** The titles of a lesson's sections, without the recap and the appendix that may follow them. */
 function listSections(chapterName) {
-  // A heading may begin with an anchor: ## <a id="step-1-compact-the-log"></a>Compact the log
-  const headings = readLesson(chapterName).matchAll(/^## (?:<a .*<\/a>)?(.*)/gm);
+  const headings = readLesson(chapterName).matchAll(/^## (.*)/gm);
   return [...headings]
     .map(([, title]) => title)
     .filter((title) => title !== 'Raft so far' && title !== 'More');

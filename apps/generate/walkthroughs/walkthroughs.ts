@@ -1,6 +1,7 @@
 // This folder generates the book's Markdown pages and their pictures, for `npm run generate`.
-// ../html/ later turns them into the website. This file is the entry point for the `pages` stage:
-// it records every scenario (a scripted run of a cluster) as a trace, and collects all the pages.
+// apps/website/html/ later turns them into the website. This file is the entry point for the
+// `pages` stage: it records every scenario (a scripted run of a cluster) as a trace, and collects
+// all the pages.
 //
 // Read the rest in this order:
 // 1. links.ts and files.ts name and read the files.

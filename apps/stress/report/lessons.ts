@@ -48,12 +48,12 @@ const headings = new Map<StressLessonTopic, LessonHeading>([
   [stressChecks.catchesUp, ['05-conflict-backoff', 'the-idea']],
   ['circle', ['05-conflict-backoff', 'the-idea']],
   ['install', ['10-snapshots', 'send-a-snapshot']],
-  ['discarded', ['10-snapshots', 'optional-entries-that-the-follower-has-discarded']],
+  ['discarded', ['10-snapshots', 'entries-that-the-follower-has-discarded']],
   ['catch-up', ['05-conflict-backoff', 'skip-a-whole-term-at-a-time']],
   ['elections', ['03-voting', 'split-votes']],
   ['timer', ['03-voting', 'vote']],
   ['commands', ['04-replication', 'step-1-store-the-entries']],
-  ['snapshot', ['10-snapshots', 'step-1-compact-the-log']],
+  ['snapshot', ['10-snapshots', 'compact-the-log']],
   ['restart', ['08-persistence', 'the-idea']],
 ]);
 

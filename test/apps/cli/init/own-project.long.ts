@@ -115,8 +115,8 @@ test("the notebook's lessons, recorded runs, and browser scripts name no broken 
 test("`notebook` finds a page by its chapter or its file's name", (t) => {
   t.equal(resolveNotebookPage('3'), 'chapters/03-voting/index.html');
   t.equal(
-    resolveNotebookPage('5#on-the-follower'),
-    'chapters/05-conflict-backoff/index.html#on-the-follower',
+    resolveNotebookPage('5#catch-up-quickly'),
+    'chapters/05-conflict-backoff/index.html#catch-up-quickly',
   );
   t.equal(resolveNotebookPage('capstone'), 'chapters/capstone/index.html');
   t.equal(resolveNotebookPage('figure-2'), 'docs/figure-2.html');

@@ -19,7 +19,7 @@ export const questions: Record<string, RegExp> = {
     /#there-is-never-more|split-brain|election-safety|#can-there-be-two-leaders/,
   'when is an entry committed': /#committed|04-.*#step-2|between-committed-and/,
   "why can't a leader commit entries from previous terms":
-    /06-.*#(figure-8|commit-safely)|#why-cant-a-leader-commit/,
+    /06-.*#figure-8|#why-cant-a-leader-commit/,
   'what has to be saved to disk':
     /08-.*(html$|#the-idea)|#durable|figure-2.*#state|#what-must-be-saved/,
   'why does a new leader append a no-op': /no-op/,
