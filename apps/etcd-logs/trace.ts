@@ -4,7 +4,7 @@
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import type { Protocol } from '../../lib/rules/rule.ts';
-import { gradedBy, rubricOf } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import type {
   EffectRecord,
@@ -28,7 +28,7 @@ export const logChapter: Chapter = {
     rules: [],
   }),
   properties: [],
-  ...gradedBy(rubricOf([], { idea: [] })),
+  rubric: rubricOf([], { idea: [] }),
   scenarios: [],
   hints: {},
 };

@@ -4,8 +4,9 @@
 // every step, and of goals that the cluster must reach.
 
 import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { goalRun } from '../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../lib/chapter/rubric.ts';
-import { gradedBy, rubricOf } from '../../lib/chapter/rubric.ts';
+import { rubricOf } from '../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { exactlyOnce } from '../../lib/trials/liveness/clients.ts';
 import { majorityElects } from '../../lib/trials/liveness/elections.ts';
@@ -52,18 +53,25 @@ const definitions = {
       ...upToRepair.features,
       commitRule,
       persistence,
-      { goals: [majorityElects, successorCommits, repairsLogs, stormsWithRestarts] },
+      {
+        runs: [
+          goalRun(majorityElects),
+          goalRun(successorCommits),
+          goalRun(repairsLogs),
+          goalRun(stormsWithRestarts),
+        ],
+      },
     ],
     chapter: chapter8,
   },
   'check-quorum': { features: [checkQuorum], chapter: chapter8 },
   prevote: { features: [preVote], chapter: chapter8 },
   sessions: {
-    features: [sessions, { goals: [exactlyOnce, stormsWithClients] }],
+    features: [sessions, { runs: [goalRun(exactlyOnce), goalRun(stormsWithClients)] }],
     chapter: chapter9,
   },
-  snapshots: { features: [snapshots, { goals: [logCompaction] }], chapter: chapter10 },
-  membership: { features: [{ goals: [removeAndAdd] }, membership], chapter: chapter11 },
+  snapshots: { features: [snapshots, { runs: [goalRun(logCompaction)] }], chapter: chapter10 },
+  membership: { features: [{ runs: [goalRun(removeAndAdd)] }, membership], chapter: chapter11 },
 } satisfies Record<FeatureName, FeatureDefinition>;
 
 export const isFeatureName = (name: string): name is FeatureName =>
@@ -89,7 +97,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     title: 'Raft',
     node,
     // A node earns the points for safety only if it reaches the goals under `idea`.
-    ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
+    rubric: rubricOf(features, { idea: [replicates, powerFailure] }),
     hints: {},
     // Plain Figure 2 is the capstone's last milestone, `restart`, so explanations quote its rules.
     ...(isPlainFigure2 && { quotedRules: plainRules.restart }),

@@ -7,7 +7,9 @@ import type { Requirement } from '../checks/requirements/requirement.ts';
 import type { Property } from '../checks/property.ts';
 import type { Check } from '../checks/stakes.ts';
 import { isAboutSafety } from '../checks/stakes.ts';
-import type { Abilities, ShortRun, SmallCases, Trial } from '../trials/trial.ts';
+import type { Abilities, Trial } from '../trials/trial.ts';
+import type { GradedRun } from './graded-run.ts';
+import { findOwnGoal, goalRun } from './graded-run.ts';
 
 /** A part of a protocol, and what the grader demands of every node that implements it. */
 export interface Feature {
@@ -18,24 +20,15 @@ export interface Feature {
   readonly checks?: readonly Check[];
   /** Demands of the paper that serve only to explain a failed run. They never cost points. */
   readonly requirements?: readonly Requirement[];
-  /** Each goal becomes a test, which is judged only by whether the goal is reached. */
-  readonly goals?: readonly Trial[];
-  /**
-   * Extra scripts that the quick smoke test leaves out. A script can be tied to a `goal` of an
-   * earlier feature, whose test then fails if the script does not succeed.
-   */
-  readonly furtherRuns?: readonly { readonly goal?: Trial; readonly script: ShortRun }[];
-  /** Runs that enumerate all cases of a kind, smallest first. Only unsafe behavior counts. */
-  readonly smallCases?: readonly SmallCases[];
-  /** Scripts that set up a situation in which a check can fail. */
-  readonly shortRuns?: readonly ShortRun[];
-  /** Runs with more load than a node has to handle, so only unsafe behavior counts in them. */
-  readonly heavyRuns?: readonly ShortRun[];
+  /** The simulated runs, each of which says what counts in it. */
+  readonly runs?: readonly GradedRun[];
 }
 
 export interface Rubric extends Required<Feature> {
   /** The features that a later chapter can build on. */
   readonly features: readonly Feature[];
+  /** The goals of `runs`. Each is a test, which is judged only by whether the goal is reached. */
+  readonly goals: readonly Trial[];
   /**
    * The goals that measure the chapter's new idea. A node earns the points for safety only if it
    * reaches them.
@@ -55,7 +48,7 @@ export function rubricOf(
 ): Rubric {
   const { idea, tolerates } = chapterOnly;
   // The goals of the new idea come first in the rubric's list of goals.
-  const allFeatures: Feature[] = [{ goals: idea }, ...features, chapterOnly];
+  const allFeatures: Feature[] = [{ runs: idea.map(goalRun) }, ...features, chapterOnly];
 
   function collectDistinct<T>(pick: (feature: Feature) => readonly T[] | undefined): T[] {
     const items = allFeatures.flatMap((feature) => pick(feature) ?? []);
@@ -64,6 +57,7 @@ export function rubricOf(
 
   const abilityEntries = collectDistinct(({ abilities }) => Object.entries(abilities ?? {}));
   const messageEntries = collectDistinct(({ messages }) => Object.entries(messages ?? {}));
+  const runs = dropRepeatedScripts(collectDistinct((feature) => feature.runs));
   return {
     features,
     idea,
@@ -72,23 +66,14 @@ export function rubricOf(
     messages: Object.fromEntries(messageEntries),
     checks: collectDistinct(({ checks }) => checks),
     requirements: collectDistinct(({ requirements }) => requirements),
-    goals: collectDistinct(({ goals }) => goals),
-    furtherRuns: collectDistinct(({ furtherRuns }) => furtherRuns),
-    smallCases: collectDistinct(({ smallCases }) => smallCases),
-    shortRuns: collectDistinct(({ shortRuns }) => shortRuns),
-    heavyRuns: collectDistinct(({ heavyRuns }) => heavyRuns),
+    runs,
+    goals: runs.flatMap((run) => findOwnGoal(run) ?? []),
   };
 }
 
-/**
- * The fields of a chapter that follow from its rubric. A chapter calls the checked properties its
- * obligations, and the goals its trials.
- */
-export const gradedBy = (rubric: Rubric) => ({
-  rubric,
-  obligations: rubric.checks.map(({ property }) => property),
-  trials: rubric.goals,
-});
+/** Several features may list the same script, and only its first run is kept. */
+const dropRepeatedScripts = (runs: readonly GradedRun[]): GradedRun[] =>
+  runs.filter((run) => run === runs.find(({ script }) => script === run.script));
 
 /** Lists the safety properties that apply to every node, and so have no `appliesTo` filter. */
 export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>

@@ -160,7 +160,7 @@ class Search {
     }
 
     // If the trial is gone, or passes with that seed, another trial or seed may still fail.
-    const trial = this.chapter.trials.find(({ name }) => name === known.trial);
+    const trial = this.chapter.rubric.goals.find(({ name }) => name === known.trial);
     const sameFailure = trial && this.findTrialFailure(trial, known.seed);
     return sameFailure ?? this.searchTrials();
   }
@@ -232,7 +232,7 @@ class Search {
 
   /** Finds a failing trial. If its run also violates a property, that run is the result. */
   private searchTrials(): ViolatingRun | FailedTrial | undefined {
-    for (const trial of this.chapter.trials) {
+    for (const trial of this.chapter.rubric.goals) {
       for (let seed = 0; seed < seedsPerTrial; seed++) {
         const found = this.findTrialFailure(trial, seed);
         if (!found) continue;
@@ -245,9 +245,9 @@ class Search {
 
   /** Some properties are violated only in situations that a trial brings about. */
   private searchTrialsWithAllProperties(): ViolatingRun | undefined {
-    const { trials, rubric } = this.chapter;
+    const { rubric } = this.chapter;
     const properties = listChapterProperties(this.chapter);
-    for (const trial of trials) {
+    for (const trial of rubric.goals) {
       const { run } = playTrial(trial, this.node, 0, properties, rubric.abilities);
       const found = this.toCounterexample({ nodes: run.cluster.nodes, acts: run.acts }, properties);
       if (found) return found;

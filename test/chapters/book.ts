@@ -20,7 +20,7 @@ const trialSeed = 7;
 
 export function testChapter(name: string): void {
   const chapter = chapterNamed(name);
-  const { title, node, scenarios, trials, rubric, rulesFrom } = chapter;
+  const { title, node, scenarios, rubric, rulesFrom } = chapter;
   // The first test sets this. The last one only prints it, in the chapter's summary line.
   let replayedCount = 0;
 
@@ -55,7 +55,7 @@ export function testChapter(name: string): void {
 
   test(`the node of ${name} reaches the goal of each trial`, async (t) => {
     // A chapter that takes its rules from another has no goals of its own.
-    const ownTrials = rulesFrom ? [] : trials;
+    const ownTrials = rulesFrom ? [] : rubric.goals;
     const properties = listChapterProperties(chapter);
 
     let reachedCount = 0;
@@ -67,7 +67,9 @@ export function testChapter(name: string): void {
     }
 
     const traces = `${formatShare(replayedCount, scenarios.length, 'trace')} replayed`;
-    const goals = rulesFrom ? '' : `, ${formatShare(reachedCount, trials.length, 'goal')} reached`;
+    const goals = rulesFrom
+      ? ''
+      : `, ${formatShare(reachedCount, rubric.goals.length, 'goal')} reached`;
     t.comment(`${parseChapterNumber(name)} ${title}: ${traces}${goals}`);
   });
 }

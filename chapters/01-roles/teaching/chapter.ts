@@ -1,7 +1,6 @@
 // Gathers what the commands, the website, and the grader need to know about chapter 1: its node,
 // its scripted runs (scenarios), its puzzles (challenges), and how its exercise is graded.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { roles } from '../roles.ts';
 import { challenges } from '../scenarios/challenges.ts';
@@ -19,7 +18,7 @@ export const chapter: Chapter = {
   keywords: 'leader, follower, heartbeat, election timeout',
   node: roles,
   properties: [],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   challenges,
   hints,

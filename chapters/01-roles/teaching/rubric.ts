@@ -11,6 +11,7 @@ import {
   newLeaderSendsHeartbeats,
 } from '../../../lib/checks/properties/rpc-handling.ts';
 import { departure } from '../../../lib/checks/stakes.ts';
+import { fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { leaderCrashes } from '../../../lib/trials/liveness/elections.ts';
@@ -36,8 +37,12 @@ const roles: Feature = {
   // Requirements cost no points. They explain a failed run by naming the rule to look at. Later
   // chapters inherit this list, and an entry applies once a chapter has its rule or its check.
   requirements,
-  goals: [recovery],
-  shortRuns: [roundsOfThree, roundsOfFive, extremeTiming],
+  runs: [
+    goalRun(recovery),
+    fixedRun(roundsOfThree),
+    fixedRun(roundsOfFive),
+    fixedRun(extremeTiming),
+  ],
 };
 
 export const rubric = rubricOf([roles], { idea: [leaderCrashes] });

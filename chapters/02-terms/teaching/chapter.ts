@@ -2,7 +2,6 @@
 // its scripted runs (scenarios), its puzzles (challenges), and how its exercise is graded.
 
 import { termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import { attacks } from './attacks.ts';
@@ -20,7 +19,7 @@ export const chapter: Chapter = {
   keywords: 'term, logical clock',
   node: terms,
   properties: [termsNeverDecrease],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   challenges,
   hints,

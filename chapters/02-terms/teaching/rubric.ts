@@ -16,6 +16,7 @@ import {
 import { staleLeadersAreToldTheTerm } from '../../../lib/checks/properties/pre-vote.ts';
 import { staleRejectionsDoNotDepose } from '../../../lib/checks/properties/append-replies.ts';
 import { departure, unsafe } from '../../../lib/checks/stakes.ts';
+import { fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import {
@@ -37,13 +38,12 @@ const terms: Feature = {
     departure(repliesCarryCurrentTerm, lingeringLeader),
     departure(staleLeadersChangeNothing, 'A leader whose term is over is still obeyed.'),
   ],
-  goals: [scatteredTerms],
-  shortRuns: [lateHeartbeats],
+  runs: [goalRun(scatteredTerms), fixedRun(lateHeartbeats)],
 };
 
 export const rubric = rubricOf([...previousRubric.features, terms], {
   idea: [oldLeader],
-  goals: [leaderCrashes],
+  runs: [goalRun(leaderCrashes)],
   // Later chapters don't inherit this check. From chapter 3 on, the next election removes an old
   // leader even if nobody tells it the newer term. Chapter 7 needs the check again, because of
   // PreVote.

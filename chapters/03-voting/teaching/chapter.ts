@@ -2,7 +2,6 @@
 // its scripted runs (scenarios), its puzzles (challenges), and how its exercise is graded.
 
 import { electionSafety, oneVotePerTerm } from '../../../lib/checks/properties/election.ts';
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { challenges } from '../scenarios/challenges.ts';
 import * as finished from '../finished.ts';
@@ -23,7 +22,7 @@ export const chapter: Chapter = {
   keywords: 'RequestVote, quorum, split vote',
   node: voting,
   properties: [...terms.properties, electionSafety, oneVotePerTerm],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

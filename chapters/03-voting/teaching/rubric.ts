@@ -20,6 +20,7 @@ import {
 } from '../../../lib/checks/properties/rpc-handling.ts';
 import { departure, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { leadersAreElected, voteCountsOnce } from '../../../lib/checks/properties/vote-counting.ts';
+import { extraRun, fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { electionQuorums } from '../../../lib/trials/liveness/bare-majority.ts';
@@ -51,10 +52,13 @@ const voting: Feature = {
     departure(votesAreNotRefused, slowElections),
     departure(staleCandidatesGetNoVote, 'A vote goes to a candidate that cannot use it.'),
   ],
-  goals: [steadyLeader, evenSplit],
-  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
-  furtherRuns: [{ goal: steadyLeader, script: electionQuorums }, { script: twoDigitTerms }],
-  shortRuns: [rivalCandidates],
+  runs: [
+    goalRun(steadyLeader),
+    goalRun(evenSplit),
+    fixedRun(rivalCandidates),
+    extraRun(electionQuorums, steadyLeader),
+    extraRun(twoDigitTerms),
+  ],
 };
 
 export const rubric = rubricOf([...previousRubric.features, voting], { idea: [majorityElects] });

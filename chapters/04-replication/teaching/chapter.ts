@@ -8,7 +8,6 @@ import {
   logMatching,
   stateMachineSafety,
 } from '../../../lib/checks/properties/log.ts';
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as voting } from '../../03-voting/teaching/chapter.ts';
 import { replication } from '../replication.ts';
@@ -36,7 +35,7 @@ export const chapter: Chapter = {
     stateMachineSafety,
     commitIndexNeverDecreases,
   ],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

@@ -63,6 +63,7 @@ import {
 } from '../../../lib/checks/properties/append-replies.ts';
 import { departure, difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
+import { extraRun, fixedRun, goalRun, smallRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import {
@@ -138,15 +139,18 @@ const replication: Feature = {
     ),
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
-  goals: [longerButOlder],
-  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
-  furtherRuns: [singleFaults, constantWrites, leaderQuorums].map((script) => ({
-    goal: steadyLeader,
-    script,
-  })),
-  // These runs enumerate all cases of a kind, smallest first.
-  smallCases: [smallCommits, smallResends],
-  shortRuns: [divergentTail, lateRejections, excessiveBackoff, farBehind],
+  runs: [
+    smallRun(smallCommits),
+    smallRun(smallResends),
+    goalRun(longerButOlder),
+    fixedRun(divergentTail),
+    fixedRun(lateRejections),
+    fixedRun(excessiveBackoff),
+    fixedRun(farBehind),
+    extraRun(singleFaults, steadyLeader),
+    extraRun(constantWrites, steadyLeader),
+    extraRun(leaderQuorums, steadyLeader),
+  ],
 };
 
 /**
@@ -167,9 +171,11 @@ export const rubric = rubricOf([...previousRubric.features, replication], {
       'A leader does not commit at once all the entries that a majority has stored, so its clients have to wait for a later event.',
     ),
   ],
-  goals: [successorCommits],
-  // From chapter 5 on, `smallRepairs` takes over, whose runs go on from the vote to the repair.
-  smallCases: [smallVotes],
+  runs: [
+    // From chapter 5 on, `smallRepairs` takes over, whose runs go on from the vote to the repair.
+    smallRun(smallVotes),
+    goalRun(successorCommits),
+  ],
   // Until chapter 6, the protocol itself violates this property, and can lose a committed entry
   // (Fig. 8). Whatever goes wrong after such a violation is not the student's fault.
   tolerates: commitNeedsOwnTerm,

@@ -1,7 +1,6 @@
 // Collects what the commands, the grader, and the website need to know about chapter 5: its
 // reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as replication } from '../../04-replication/teaching/chapter.ts';
 import { conflictBackoff, oneByOne } from '../conflict-backoff.ts';
@@ -25,7 +24,7 @@ export const chapter: Chapter = {
   // Some scenarios run these alternative nodes for comparison.
   variants: { 'one-by-one': oneByOne, ...ownTermCommits },
   properties: replication.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

@@ -4,6 +4,7 @@
 // chapter's new idea.
 
 import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
+import { extraRun, heavyRun, smallRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { delayedVoteRequests } from '../../../lib/trials/safety/delayed-vote-requests.ts';
@@ -26,19 +27,16 @@ import { rubric as previousRubric } from '../../04-replication/teaching/rubric.t
 const repair: Feature = {
   // What the simulated runs may ask of a node that has this feature.
   abilities: { repairs: true },
-  // These runs enumerate all cases of a kind, smallest first.
-  smallCases: [smallRepairs],
-  // The quick smoke test skips these scripts.
-  furtherRuns: [{ script: delayedVoteRequests }],
-  // These runs have more load than a node must handle, so only unsafe behavior counts.
-  heavyRuns: [
-    bursts,
-    staleMatchIndex,
-    lateRival,
-    ifNodesRestart(rivalAfterRestart),
-    ifNodesRestart(repliesAfterRestart),
-    backoffByHint,
-    backoffByOldRequests,
+  runs: [
+    smallRun(smallRepairs),
+    extraRun(delayedVoteRequests),
+    heavyRun(bursts),
+    heavyRun(staleMatchIndex),
+    heavyRun(lateRival),
+    heavyRun(ifNodesRestart(rivalAfterRestart)),
+    heavyRun(ifNodesRestart(repliesAfterRestart)),
+    heavyRun(backoffByHint),
+    heavyRun(backoffByOldRequests),
   ],
 };
 

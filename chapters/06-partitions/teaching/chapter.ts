@@ -1,7 +1,6 @@
 // Collects what the commands, the grader, and the website need to know about chapter 6: its
 // reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as conflictBackoff } from '../../05-conflict-backoff/teaching/chapter.ts';
 import { partitions } from '../partitions.ts';
@@ -25,7 +24,7 @@ export const chapter: Chapter = {
   // Some scenarios run these alternative nodes for comparison.
   variants: { [variant]: withoutNoOp },
   properties: conflictBackoff.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

@@ -8,6 +8,7 @@ import { leadersHearQuorum } from '../../../lib/checks/properties/check-quorum.t
 import { lostEntry } from '../../../lib/checks/harms.ts';
 import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import { departure, unsafe } from '../../../lib/checks/stakes.ts';
+import { goalRun, heavyRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { deafLeader } from '../../../lib/trials/liveness/partitions.ts';
@@ -17,19 +18,20 @@ import { rubric as previousRubric } from '../../05-conflict-backoff/teaching/rub
 
 export const commitRule: Feature = {
   checks: [unsafe(commitNeedsOwnTerm, lostEntry)],
-  // These runs have more load than a node must handle, so only unsafe behavior counts.
-  heavyRuns: [batchOfOldEntries],
+  runs: [heavyRun(batchOfOldEntries)],
 };
 
 export const checkQuorum: Feature = {
   // What the simulated runs may ask of a node that has this feature.
   abilities: { checkQuorum: true },
   checks: [departure(leadersHearQuorum, 'A leader that cannot commit keeps its clients waiting.')],
-  goals: [deafLeader],
+  runs: [goalRun(deafLeader)],
 };
 
 export const rubric = rubricOf([...previousRubric.features, commitRule, checkQuorum], {
   idea: [deafLeader],
-  // This goal needs a no-op. Figure 2 has none, so only the chapter that teaches it has the goal.
-  goals: [inheritedEntries],
+  runs: [
+    // This goal needs a no-op. Figure 2 has none, so only the chapter that teaches it has the goal.
+    goalRun(inheritedEntries),
+  ],
 });

@@ -1,7 +1,6 @@
 // Collects what the commands, the grader, and the website need to know about chapter 7: its
 // reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { hasPart } from '../../../lib/rules/node.ts';
 import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
@@ -31,7 +30,7 @@ export const chapter: Chapter = {
       : preVote,
   },
   properties: partitions.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

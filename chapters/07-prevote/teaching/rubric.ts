@@ -14,6 +14,7 @@ import {
   stalePreVotesAreRefused,
 } from '../../../lib/checks/properties/pre-vote.ts';
 import { departure, difference } from '../../../lib/checks/stakes.ts';
+import { goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { rejoinWithoutDisruption } from '../../../lib/trials/liveness/partitions.ts';
@@ -35,7 +36,7 @@ export const preVote: Feature = {
       'A node in an older term takes longer to learn of the newer term.',
     ),
   ],
-  goals: [rejoinWithoutDisruption],
+  runs: [goalRun(rejoinWithoutDisruption)],
 };
 
 export const rubric = rubricOf([...previousRubric.features, preVote], {

@@ -27,6 +27,7 @@ import {
   leaderWritesBeforeSending,
   staleVoteIsClearedOnDisk,
 } from '../../../lib/checks/properties/advisory.ts';
+import { extraRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { followerRestarts, powerFailure } from '../../../lib/trials/liveness/restarts.ts';
@@ -58,9 +59,11 @@ export const persistence: Feature = {
     unsafe(commitIndexNeedsEntries, differentCommands),
     unsafe(logOnDiskIsInOrder, differentLogs),
   ],
-  goals: [powerFailure],
-  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
-  furtherRuns: [{ goal: steadyLeader, script: followerRestarts }, { script: interruptedVotes }],
+  runs: [
+    goalRun(powerFailure),
+    extraRun(followerRestarts, steadyLeader),
+    extraRun(interruptedVotes),
+  ],
 };
 
 export const rubric = rubricOf([...previousRubric.features, persistence], {
@@ -75,5 +78,5 @@ export const rubric = rubricOf([...previousRubric.features, persistence], {
       'A node writes a new term to disk without clearing its old vote there, so after a crash it refuses votes that it could grant.',
     ),
   ],
-  goals: [stormsWithRestarts],
+  runs: [goalRun(stormsWithRestarts)],
 });

@@ -3,7 +3,6 @@
 // lib/chapter/scenario.ts explains each field.
 
 import { linearizability } from '../../../lib/checks/properties/client.ts';
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as persistence } from '../../08-persistence/teaching/chapter.ts';
 import { clients } from '../clients.ts';
@@ -27,7 +26,7 @@ export const chapter: Chapter = {
   // Some scenarios run these alternative nodes for comparison.
   variants: { 'reads-at-once': readsAtOnce, 'reads-too-early': readsTooEarly },
   properties: [...persistence.properties, linearizability],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

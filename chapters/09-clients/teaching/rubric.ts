@@ -13,6 +13,7 @@ import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
 import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/properties/read.ts';
 import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
+import { fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { exactlyOnce, clientRetries } from '../../../lib/trials/liveness/clients.ts';
@@ -40,8 +41,12 @@ export const sessions: Feature = {
       'A client waits for its timeout before it asks another node.',
     ),
   ],
-  goals: [clientRetries],
-  shortRuns: [readsAfterElection, readsAtOldLeader, readsAfterRestart],
+  runs: [
+    goalRun(clientRetries),
+    fixedRun(readsAfterElection),
+    fixedRun(readsAtOldLeader),
+    fixedRun(readsAfterRestart),
+  ],
 };
 
 /** The points for safety require the `idea` goals. Later chapters inherit only the features. */
@@ -54,5 +59,5 @@ export const rubric = rubricOf([...previousRubric.features, sessions], {
       'A leader does not answer all the reads that are ready, so their clients have to wait for a later event.',
     ),
   ],
-  goals: [stormsWithClients],
+  runs: [goalRun(stormsWithClients)],
 });

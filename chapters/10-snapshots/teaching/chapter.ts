@@ -2,7 +2,6 @@
 // node, its scripted runs (scenarios), its exercise, and how that exercise is graded. `Chapter` in
 // lib/chapter/scenario.ts explains each field.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as clients } from '../../09-clients/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
@@ -25,7 +24,7 @@ export const chapter: Chapter = {
   // Some scenarios run these alternative nodes for comparison.
   variants: { 'log-before-snapshot': logBeforeSnapshot },
   properties: clients.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

@@ -17,6 +17,7 @@ import {
 } from '../../../lib/checks/properties/snapshot.ts';
 import { departure, difference, unsafe } from '../../../lib/checks/stakes.ts';
 import { diskIsCompacted } from '../../../lib/checks/properties/advisory.ts';
+import { extraRun, fixedRun, goalRun, heavyRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { crossedSnapshots } from '../../../lib/trials/safety/crossed-snapshots.ts';
@@ -52,12 +53,18 @@ export const snapshots: Feature = {
     ),
     difference(repliesDoNotMultiplyChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
-  goals: [catchUpBySnapshot, lostAcknowledgments, interruptedSnapshots],
-  // The quick smoke test skips these scripts.
-  furtherRuns: [{ script: snapshotOfPrefix }, { script: repeatedMessages }],
-  shortRuns: [lateSnapshots, duplicateSnapshot, voteAfterSnapshot, crossedSnapshots],
-  // These runs have more load than a node must handle, so only unsafe behavior counts.
-  heavyRuns: [snapshotRelay],
+  runs: [
+    goalRun(catchUpBySnapshot),
+    goalRun(lostAcknowledgments),
+    goalRun(interruptedSnapshots),
+    fixedRun(lateSnapshots),
+    fixedRun(duplicateSnapshot),
+    fixedRun(voteAfterSnapshot),
+    fixedRun(crossedSnapshots),
+    extraRun(snapshotOfPrefix),
+    extraRun(repeatedMessages),
+    heavyRun(snapshotRelay),
+  ],
 };
 
 /** This check is not part of the feature. Each chapter whose exercise has compact-log adds it. */
@@ -70,5 +77,5 @@ export const compactsDisk = difference(
 export const rubric = rubricOf([...previousRubric.features, snapshots], {
   idea: [logCompaction, catchUpBySnapshot],
   checks: [compactsDisk],
-  goals: [stormsWithClients],
+  runs: [goalRun(stormsWithClients)],
 });

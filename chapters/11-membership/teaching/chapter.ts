@@ -2,7 +2,6 @@
 // node, its scripted runs (scenarios), its exercise, and how that exercise is graded. `Chapter` in
 // lib/chapter/scenario.ts explains each field.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as snapshots } from '../../10-snapshots/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
@@ -30,7 +29,7 @@ export const chapter: Chapter = {
     'pre-vote-alone': preVoteAlone,
   },
   properties: snapshots.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   challenges,

@@ -25,6 +25,7 @@ import {
   successorIsVoter,
   transferKeepsDeadline,
 } from '../../../lib/checks/properties/transfer.ts';
+import { extraRun, fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { leaseWithLearners, usesLeases } from '../../../lib/trials/safety/stale-reads.ts';
@@ -64,27 +65,24 @@ export const membership: Feature = {
     departure(newVotersHaveCaughtUp, 'The cluster might have to wait for a new voter to catch up.'),
     departure(candidatesDoNotDisruptLeader, needlessElections),
   ],
-  goals: [
-    changesOfMembers,
-    unreachableNode,
-    newMemberLeads,
-    twoNodeChanges,
-    stormsWithChanges,
-    constantChanges,
+  runs: [
+    goalRun(changesOfMembers),
+    goalRun(unreachableNode),
+    goalRun(newMemberLeads),
+    goalRun(twoNodeChanges),
+    goalRun(stormsWithChanges),
+    goalRun(constantChanges),
+    fixedRun(leaseWithLearners),
+    extraRun(removalUnderWrites, changesOfMembers),
+    extraRun(deposedDuringChange, changesOfMembers),
+    extraRun(discardedConfiguration),
   ],
-  furtherRuns: [
-    { goal: changesOfMembers, script: removalUnderWrites },
-    { goal: changesOfMembers, script: deposedDuringChange },
-    { script: discardedConfiguration },
-  ],
-  shortRuns: [leaseWithLearners],
 };
 
 const failedTransfer = 'Leadership goes to a node that cannot take it.';
 
 const transfer: Feature = {
   abilities: { transfers: true },
-  shortRuns: [rivalOfTransferTarget],
   checks: [
     unsafe(noLeaseAfterTransfer, staleRead),
     // Obeying a stale TimeoutNow is unsafe for a node that uses leases, and otherwise disruptive.
@@ -104,13 +102,16 @@ const transfer: Feature = {
       'The target of a transfer might depose the leader, and then lose the election.',
     ),
   ],
-  goals: [transferUnderLoad],
-  furtherRuns: [{ goal: transferUnderLoad, script: deposedDuringTransfer }],
+  runs: [
+    goalRun(transferUnderLoad),
+    fixedRun(rivalOfTransferTarget),
+    extraRun(deposedDuringTransfer, transferUnderLoad),
+  ],
 };
 
 /** The points for safety require the `idea` goals. Later chapters inherit only the features. */
 export const rubric = rubricOf([...previousRubric.features, membership, transfer], {
   idea: [removeAndAdd],
   checks: [compactsDisk],
-  goals: [logCompaction],
+  runs: [goalRun(logCompaction)],
 });

@@ -3,7 +3,6 @@
 // lib/chapter/scenario.ts explains each field.
 
 import { electionSafety, termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { attacks } from './attacks.ts';
 import { tasks } from './tasks.ts';
@@ -30,7 +29,7 @@ export const chapter: Chapter = {
     'promise-not-written': promiseNotWritten,
   },
   properties: [oneValueIsChosen, learnedIsChosen, electionSafety, termsNeverDecrease],
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   hints,
   tasks,

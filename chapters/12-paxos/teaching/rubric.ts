@@ -9,6 +9,7 @@ import {
 } from '../../../lib/checks/properties/election.ts';
 import { twoLeaders } from '../../../lib/checks/harms.ts';
 import { guarantee, unsafe } from '../../../lib/checks/stakes.ts';
+import { fixedRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { extremeTiming } from '../../../lib/trials/safety/extreme-timing.ts';
@@ -51,7 +52,13 @@ const paxos: Feature = {
     // `needs` names the graded property whose violation this requirement explains.
     { property: acceptedIsOnDisk, rules: () => ['accept'], needs: acceptedIsOnDisk },
   ],
-  shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, extremeTiming, returningProposer],
+  runs: [
+    fixedRun(rivalProposals),
+    fixedRun(roundsOfThree),
+    fixedRun(roundsOfFive),
+    fixedRun(extremeTiming),
+    fixedRun(returningProposer),
+  ],
 };
 
 export const rubric = rubricOf([paxos], { idea: [paxosStorms] });

@@ -2,7 +2,6 @@
 // reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 // `Chapter` in lib/chapter/scenario.ts explains each field.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
 import { database } from '../database.ts';
@@ -22,7 +21,7 @@ export const chapter: Chapter = {
   keywords: 'fsync, batching, pipelining',
   node: database,
   properties: membership.properties,
-  ...gradedBy(rubric),
+  rubric,
   scenarios,
   testScenarios,
   hints,

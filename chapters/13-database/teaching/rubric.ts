@@ -2,6 +2,7 @@
 // database takes snapshots less often, so its logs need not be short. The points for safety require
 // the `idea` goal, while a `difference` only earns the student a note (see lib/chapter/rubric.ts).
 
+import { goalRun } from '../../../lib/chapter/graded-run.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { leaderSendsBeforeWriting } from '../../../lib/checks/properties/advisory.ts';
 import { difference } from '../../../lib/checks/stakes.ts';
@@ -20,5 +21,5 @@ export const rubric = rubricOf(membershipRubric.features, {
       'A leader writes a new entry before it sends it. That is safe, but the client waits for two disk writes in a row.',
     ),
   ],
-  goals: [batchedReads, largeMessages],
+  runs: [goalRun(batchedReads), goalRun(largeMessages)],
 });

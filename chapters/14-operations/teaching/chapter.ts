@@ -2,7 +2,6 @@
 // exercise of its own, and plays its scripted runs (scenarios) with the node of chapter 11.
 // `Chapter` in lib/chapter/scenario.ts explains each field.
 
-import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { chapter as membership } from '../../11-membership/teaching/chapter.ts';
 import { challenges } from '../scenarios/challenges.ts';
@@ -21,7 +20,7 @@ export const chapter: Chapter = {
   // Some scenarios run these alternative nodes for comparison.
   variants: { 'without-pre-vote': withoutPreVote },
   properties: membership.properties,
-  ...gradedBy(membership.rubric),
+  rubric: membership.rubric,
   scenarios,
   challenges,
   hints: {},

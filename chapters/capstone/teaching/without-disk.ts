@@ -3,7 +3,8 @@
 // chapters 3 to 6. A node that is graded by Figure 2 goes through their runs, too.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { gradedBy, rubricOf } from '../../../lib/chapter/rubric.ts';
+import { goalRun } from '../../../lib/chapter/graded-run.ts';
+import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { majorityElects } from '../../../lib/trials/liveness/elections.ts';
 import {
@@ -46,10 +47,10 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     quotedRules: plainRules.replicate,
     // Keep only the checks of the rubric's features. The checks that the chapter adds to those are
     // about the task of its exercise.
-    ...gradedBy({
+    rubric: {
       ...replication.rubric,
       checks: replication.rubric.features.flatMap(({ checks = [] }) => checks),
-    }),
+    },
     adds: 'The log: append, check, commit, apply, and answer. On a conflict, delete or, for now, refuse. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
   },
   {
@@ -67,12 +68,10 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     adds: 'A leader counts replicas only for an entry of its own term (§5.4.2, Figure 8).',
     // Figure 2 has no leader that steps down by itself.
     node: partitions.node.without('step-down'),
-    ...gradedBy(
-      rubricOf([...backoff.rubric.features, commitRule], {
-        idea: [replicates],
-        goals: [majorityElects, successorCommits, repairsLogs],
-      }),
-    ),
+    rubric: rubricOf([...backoff.rubric.features, commitRule], {
+      idea: [replicates],
+      runs: [goalRun(majorityElects), goalRun(successorCommits), goalRun(repairsLogs)],
+    }),
     scenariosFrom: [partitions],
   },
 ];

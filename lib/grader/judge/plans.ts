@@ -10,6 +10,8 @@ import type { Act } from '../../cluster/step.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
+import type { GradedRun } from '../../chapter/graded-run.ts';
+import { findOwnGoal } from '../../chapter/graded-run.ts';
 import type { Chapter, Scenario } from '../../chapter/scenario.ts';
 import { listAllScenarios, recordScenario } from '../../chapter/scenario.ts';
 import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
@@ -17,23 +19,10 @@ import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
 /**
- * run-policies.ts says what counts in each kind of run. A goal is something that the cluster must
- * get done in time, such as electing a leader.
+ * run-policies.ts says what counts in each kind of run. Besides the rubric's kinds, there are
+ * `drawn` runs, which depend on the grading's seed, to keep a node from memorizing the others.
  */
-export type RunKind =
-  /** One of the small cases of committing, voting, and repair, which are all enumerated. */
-  | 'small'
-  /** A run for a goal, or any other run that is the same for everybody. */
-  | 'fixed'
-  /**
-   * A run that a later feature adds, often to a goal. These runs are many and short, so as `fixed`
-   * runs they would crowd the others out of a smoke test.
-   */
-  | 'further'
-  /** A run that depends on the grading's seed, to keep a node from memorizing the others. */
-  | 'drawn'
-  /** A stress run, with more load than a node is required to handle. */
-  | 'heavy';
+export type RunKind = GradedRun['kind'] | 'drawn';
 
 /** The script and the seed of one run, which can be played with any node. */
 export interface Plan {
@@ -46,12 +35,11 @@ export interface Plan {
   readonly start?: Start;
   /** The goal that is missed if something does not happen in time. */
   readonly goal?: Trial;
+  /** Whether the run is played after the other fixed runs, and left out of a smoke test. */
+  readonly isExtra?: true;
   /** The plan's position in the result of `planRuns`, if only some plans were picked. */
   readonly place?: number;
 }
-
-const planEachSeed = (kind: RunKind, script: ShortRun, runs = script.runs): Plan[] =>
-  Array.from({ length: runs }, (_, seed) => ({ kind, script, seed }));
 
 /** Lists the plans of an assignment and of the assignments that it includes, without repeats. */
 export function planRuns(assignment: Assignment, seed: number): Plan[] {
@@ -67,8 +55,8 @@ export function planRuns(assignment: Assignment, seed: number): Plan[] {
 
   // A node may use up its limits in the heavy runs, so nothing else can come after them.
   return [
-    ...plans.filter(({ kind }) => kind !== 'further' && kind !== 'heavy'),
-    ...plans.filter(({ kind }) => kind === 'further'),
+    ...plans.filter(({ kind, isExtra }) => !isExtra && kind !== 'heavy'),
+    ...plans.filter(({ isExtra }) => isExtra),
     ...plans.filter(({ kind }) => kind === 'heavy'),
   ];
 }
@@ -89,28 +77,34 @@ function isSameRun(first: Plan, second: Plan, defaultAbilities: Abilities): bool
 
 /** Lists an assignment's plans, without those of the assignments that it includes. */
 function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
-  const { smallCases, goals, furtherRuns, shortRuns, heavyRuns } = assignment.rubric;
+  const { runs } = assignment.rubric;
+  const smallRuns = runs.filter(({ kind }) => kind === 'small');
+  const goalRuns = runs.filter(findOwnGoal);
+  const otherRuns = runs.filter((run) => !smallRuns.includes(run) && !goalRuns.includes(run));
+
+  // Heavy runs find many of the same mistakes, so beside them, a script may ask for fewer seeds.
+  const hasHeavyRuns = runs.some(({ kind }) => kind === 'heavy');
+  function planEachSeed(run: GradedRun): Plan[] {
+    const { script } = run;
+    const seedCount = hasHeavyRuns ? (script.runsBesideHeavy ?? script.runs) : script.runs;
+    return Array.from({ length: seedCount }, (_, fixedSeed) => ({ ...run, seed: fixedSeed }));
+  }
+
   // All scripts share one drawn seed, so that adding a script doesn't change the runs of the
   // others.
   const drawnSeed = randomFrom(seed).between(1000, 1_000_000);
-  // Heavy runs find many of the same mistakes, so beside them, a script may ask for fewer runs.
-  const runCountOf = ({ runs, runsBesideHeavy }: ShortRun) =>
-    heavyRuns.length > 0 ? (runsBesideHeavy ?? runs) : runs;
+  const drawnPlans = runs
+    .filter(({ script }) => script.isVaried)
+    .map(({ script }): Plan => ({ kind: 'drawn', script, seed: drawnSeed }));
 
   return [
     // Small cases come first, because the first failure is the one that gets diagnosed.
-    ...smallCases.flatMap((script) => planEachSeed('small', script)),
-    ...goals.flatMap((goal) => planEachSeed('fixed', goal).map((plan) => ({ ...plan, goal }))),
+    ...smallRuns.flatMap(planEachSeed),
+    ...goalRuns.flatMap(planEachSeed),
     ...planScenarios(assignment),
     ...(assignment.schedules ?? []).map((schedule) => planReplay('found-by-search', schedule)),
-    ...shortRuns.flatMap((script) => planEachSeed('fixed', script, runCountOf(script))),
-    ...shortRuns
-      .filter(({ isVaried }) => isVaried)
-      .map((script): Plan => ({ kind: 'drawn', script, seed: drawnSeed })),
-    ...furtherRuns.flatMap(({ goal, script }) =>
-      planEachSeed('further', script).map((plan) => ({ ...plan, ...(goal && { goal }) })),
-    ),
-    ...heavyRuns.flatMap((script) => planEachSeed('heavy', script)),
+    ...otherRuns.flatMap(planEachSeed),
+    ...drawnPlans,
   ];
 }
 

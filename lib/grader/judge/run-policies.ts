@@ -27,13 +27,12 @@ interface RunPolicy {
 }
 
 /**
- * `small` runs enumerate small cases, `fixed` and `further` runs are the same for everybody,
- * `drawn` runs depend on the grading's seed, and `heavy` runs have more load than is required.
+ * `small` runs enumerate small cases, `fixed` runs are the same for everybody, `drawn` runs depend
+ * on the grading's seed, and `heavy` runs have more load than is required.
  */
 export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
   small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
   fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
-  further: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
   drawn: { checks: 'safety', failedStep: 'ignored', afterLimit: 'played', isLast: false },
   heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
 };

@@ -46,7 +46,7 @@ function selectSmokeTestPlans(assignment: Assignment): readonly Plan[] {
   const countSteps = (plan: Plan) =>
     playPlan(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
   const shortestFirst = allPlans
-    .filter(({ kind }) => kind === 'fixed')
+    .filter(({ kind, isExtra }) => kind === 'fixed' && !isExtra)
     .map((plan) => ({ plan, steps: countSteps(plan) }))
     .sort((a, b) => a.steps - b.steps);
 

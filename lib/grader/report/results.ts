@@ -152,7 +152,8 @@ function findChargedGoal({ missed }: Verdict, { waived }: ResultContext): Graded
 
 /** Says what a pass of `safety` covers. Small cases are runs for every case up to some size. */
 function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict): string {
-  const kinds = rubric.smallCases.map((kind) => {
+  const smallRuns = rubric.runs.filter((run) => run.kind === 'small');
+  const kinds = smallRuns.map(({ script: kind }) => {
     // A run counts only if the node got as far as the case that the run is about.
     const count = covered.get(kind) ?? 0;
     return count === kind.runs

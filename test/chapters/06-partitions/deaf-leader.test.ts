@@ -21,8 +21,8 @@ const alsoRestartElectionTimer = { also: (me, request, act) => act.restartElecti
 
 test('our deaf leader is replaced while clients keep sending commands', (t) => {
   const chapter = chapterNamed('06-partitions');
-  const { node, trials, rubric } = chapter;
-  const trial = trials.find(({ name }) => name === 'deaf-leader');
+  const { node, rubric } = chapter;
+  const trial = rubric.goals.find(({ name }) => name === 'deaf-leader');
   const properties = listChapterProperties(chapter);
 
   // These seeds are in addition to the one in chapter.test.ts.

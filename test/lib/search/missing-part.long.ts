@@ -56,7 +56,7 @@ function pickFindingByTrial() {
 test('each trial that a finding names fails without the part, with the stored problem', (t) => {
   for (const [trialName, finding] of pickFindingByTrial()) {
     const { chapter, seed } = finding;
-    const trial = chapter.trials.find(({ name }) => name === trialName);
+    const trial = chapter.rubric.goals.find(({ name }) => name === trialName);
     if (!trial) throw new Error(`there is no trial ${trialName}`);
     const { node } = buildNodesForMissingPart(chapter, finding);
 

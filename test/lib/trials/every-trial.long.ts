@@ -116,10 +116,7 @@ function failsRun(plan, node, rubric) {
 }
 
 function listTrialNames({ rubric }) {
-  const { goals, smallCases, shortRuns, heavyRuns, furtherRuns } = rubric;
-  const furtherScripts = furtherRuns.map(({ script }) => script);
-  const trials = [...goals, ...smallCases, ...shortRuns, ...heavyRuns, ...furtherScripts];
-  return trials.map(({ name }) => name);
+  return rubric.runs.map(({ script }) => script.name);
 }
 
 test('a faulty node is listed for every trial of every assignment', (t) => {
@@ -158,7 +155,7 @@ test('in two-digit-terms, our node reaches term 10 in every assignment with Raft
 
   for (const { name, node, rubric } of assignments) {
     // This throws if the assignment lacks the trial.
-    const { script } = rubric.furtherRuns.find((further) => further.script === twoDigitTerms);
+    const { script } = rubric.runs.find((run) => run.script === twoDigitTerms);
 
     const { run, problem } = playTrial(script, node, 0, [], rubric.abilities);
 

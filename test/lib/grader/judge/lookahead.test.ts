@@ -6,6 +6,7 @@ import test from 'tape';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { everyStep } from '../../../../lib/checks/property.ts';
 import { unsafe } from '../../../../lib/checks/stakes.ts';
+import { fixedRun } from '../../../../lib/chapter/graded-run.ts';
 import { rubricOf } from '../../../../lib/chapter/rubric.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
@@ -33,7 +34,7 @@ const twoRuns = {
 const stageWith = (additions = {}) => ({
   ...voting,
   scenariosFrom: [],
-  rubric: rubricOf([{ shortRuns: [twoRuns], checks: voting.rubric.checks }, additions], {
+  rubric: rubricOf([{ runs: [fixedRun(twoRuns)], checks: voting.rubric.checks }, additions], {
     idea: [],
   }),
 });

@@ -18,7 +18,7 @@ const firstPlans = (kind, count) => allPlans.filter((plan) => plan.kind === kind
 const oneFixedRun = firstPlans('fixed', 1);
 /** Enough small runs to catch a node that votes twice. */
 const smallRuns = firstPlans('small', 60);
-const lastRunWithGoal = allPlans.findLast(({ kind, goal }) => kind === 'fixed' && goal);
+const lastRunWithGoal = allPlans.findLast(({ goal, isExtra }) => goal && !isExtra);
 const [heavyRun] = firstPlans('heavy', 1);
 
 /** Forgets its vote whenever it is asked for one. */

@@ -4,6 +4,7 @@
 // contract is the required shape of a node's answers. A waived goal is worth no points.
 
 import test from 'tape';
+import { smallRun } from '../../../../lib/chapter/graded-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { markResultsUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { ThrownError } from '../../../../lib/student-code/errors.ts';
@@ -238,7 +239,7 @@ const smallCases = { covers: 'voting', runs: 56 };
 
 /** The details of `safety`, if the grader got the node into `reached` of the small cases. */
 function safetyDetailsFor(reached, found = {}) {
-  const chapter = { ...assignment, rubric: { ...assignment.rubric, smallCases: [smallCases] } };
+  const chapter = { ...assignment, rubric: { ...assignment.rubric, runs: [smallRun(smallCases)] } };
   const verdict = verdictWith({ covered: new Map([[smallCases, reached]]), ...found });
   return resultNamed('safety', buildTestResults(chapter, verdict)).details;
 }

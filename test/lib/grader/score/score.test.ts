@@ -193,11 +193,11 @@ test('unsafe behavior costs points in every kind of run, other mistakes only in 
 });
 
 test('an unsafe step after a throw is found, except in small and heavy runs, which end there', (t) => {
-  const kinds = ['small', 'fixed', 'drawn', 'further', 'heavy'];
+  const kinds = ['small', 'fixed', 'drawn', 'heavy'];
 
   const foundIn = kinds.filter((kind) => judgeRuns(`${kind} throws unsafe`).verdict.unsafe);
 
-  t.deepEqual(foundIn, ['fixed', 'drawn', 'further']);
+  t.deepEqual(foundIn, ['fixed', 'drawn']);
   t.end();
 });
 

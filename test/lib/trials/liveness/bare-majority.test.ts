@@ -24,7 +24,7 @@ function gradeByRuns(assignmentName, node, isWanted) {
 
 /** The failed tests, after the extra runs that demand progress, such as the bare-majority runs. */
 function findStalls(assignmentName, node) {
-  const demandsProgress = ({ kind, goal }) => kind === 'further' && goal;
+  const demandsProgress = ({ isExtra, goal }) => isExtra && goal;
   const { results } = gradeByRuns(assignmentName, node, demandsProgress).explained();
   return results.filter((result) => !isPassed(result));
 }
