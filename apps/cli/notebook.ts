@@ -47,7 +47,7 @@ export const command = createSubcommand(
 )
   .argument(
     '[what]',
-    'what to open: a chapter, such as 3; `capstone`; a documentation page, such as `figure-2`; or a recording made by `stress`',
+    'what to open: a chapter, such as 3; `capstone`; a documentation page, such as `figure-2` or `changelog`; or a recording made by `stress`',
   )
   .option(
     '--names <file>',
@@ -102,8 +102,8 @@ function mayBeRecording(path: string): boolean {
 }
 
 /**
- * Returns the path in the website of a page that is given as `3`, `capstone`, `figure-2`, or
- * `docs/figure-2.md`, optionally followed by `#heading`.
+ * Returns the path in the website of a page that is given as `3`, `capstone`, `changelog`,
+ * `figure-2`, or `docs/figure-2.md`, optionally followed by `#heading`.
  */
 export function resolveNotebookPage(input: string): string | undefined {
   const [name = '', heading] = input.split('#');
@@ -111,6 +111,8 @@ export function resolveNotebookPage(input: string): string | undefined {
 
   const lesson = name === 'capstone' ? name : findChapterName(name);
   if (lesson) return `chapters/${lesson}/index.html${anchor}`;
+
+  if (name === 'changelog' || name === 'CHANGELOG.md') return `CHANGELOG.html${anchor}`;
 
   const docName = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name)?.[1];
   if (!docName || !existsSync(join(packageRoot, 'docs', `${docName}.md`))) return undefined;

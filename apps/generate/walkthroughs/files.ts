@@ -7,9 +7,9 @@ import { packageRoot } from '../../../lib/files/root.ts';
 import { isJunkFile } from '../../grader/intake/items.ts';
 import { safetyPage } from './links.ts';
 
-/** Lists the README, the lessons, the pages of the starters, the docs, and the generated pages. */
+/** Lists the top-level pages, the lessons, the starters' pages, the docs, and generated pages. */
 export function listMarkdownPages(): string[] {
-  const topPages = ['README.md', 'CONTRIBUTING.md'].filter((file) =>
+  const topPages = ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md'].filter((file) =>
     existsSync(join(packageRoot, file)),
   );
   const lessons = [...listProjectFilesIn('chapters'), ...listProjectFilesIn('starters')].filter(

@@ -56,6 +56,14 @@ test("the front page's main button leads to the tour", async (t) => {
   t.match(htmlByFile.get('index.html'), /action main" href="tour.html/);
 });
 
+test('the sidebar and the page on upgrading link to the changelog', async (t) => {
+  const { htmlByFile } = await getSite();
+
+  t.match(htmlByFile.get('CHANGELOG.html'), /<h1[^>]*>Changelog/);
+  t.ok(htmlByFile.get('about.html').includes('<li><a href="CHANGELOG.html">Changelog</a></li>'));
+  t.ok(htmlByFile.get('docs/upgrade.html').includes('href="../CHANGELOG.html">the changelog'));
+});
+
 test('no page has a broken link, a missing anchor, or leftover Markdown', async (t) => {
   const { files, htmlByFile } = await getSite();
   const idsByFile = new Map([...htmlByFile].map(([file, html]) => [file, idsIn(html)]));
