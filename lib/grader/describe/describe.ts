@@ -47,11 +47,6 @@ import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
-/**
- * `shortest` is the failure, shrunk to a short run. `error` says why the search for a cause broke.
- */
-type DiagnosedFailure = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
-
 /** The node breaks the interface that every node must have. There is a cause, but no run. */
 interface ContractBreach {
   readonly breach: string;
@@ -59,7 +54,7 @@ interface ContractBreach {
 }
 
 /** What to describe. Only a node's worst failure is diagnosed, so the others have no cause. */
-type Subject = DiagnosedFailure | { readonly undiagnosed: Failure } | ContractBreach;
+type Subject = Diagnosis | { readonly undiagnosed: Failure } | ContractBreach;
 
 /** What we know about the graded code, apart from its failure. */
 interface Context {
@@ -121,7 +116,7 @@ function describeBreach(
   };
 }
 
-function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnostic {
+function describeDiagnosed(subject: Diagnosis, context: Context): Diagnostic {
   const { assignment, source, stack, node } = context;
   const { shortest: failure, cause, error } = subject;
   const diagnosis = addDeliveryRemark(subject);
@@ -182,7 +177,7 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
 /** Finds the violated requirement that may be named before the student asks for a hint. */
 function findRequirementToName(
   assignment: Assignment,
-  { shortest: failure, cause }: DiagnosedFailure,
+  { shortest: failure, cause }: Diagnosis,
 ): ViolatedRequirement | undefined {
   // A chapter's exercise asks for just what the requirement says, so naming it would be a hint.
   // Other assignments usually grade a whole Raft, which is written from the paper.
@@ -202,7 +197,7 @@ function appendFunctionUse(
 }
 
 /** Records in the cause whether the network has duplicated or delayed the blamed message. */
-function addDeliveryRemark(diagnosis: DiagnosedFailure): DiagnosedFailure {
+function addDeliveryRemark(diagnosis: Diagnosis): Diagnosis {
   const { cause, steps = [] } = diagnosis;
   const step = steps.find(({ number }) => number === cause?.step);
   if (!cause || !step) return diagnosis;
@@ -213,7 +208,7 @@ function addDeliveryRemark(diagnosis: DiagnosedFailure): DiagnosedFailure {
  * The grader finds a cause only by a violated requirement, or by swapping rules for the reference
  * solution's. Without a cause, a marked step is just where the run fails, so we warn the reader.
  */
-function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure): DiagnosticNote[] {
+function describeMissingCause({ shortest, cause, steps = [] }: Diagnosis): DiagnosticNote[] {
   if (cause || steps.length === 0) return [];
 
   const [step] = findSuspectSteps(shortest, cause);
@@ -227,7 +222,7 @@ function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure)
 }
 
 function describeByCase(
-  diagnosis: DiagnosedFailure,
+  diagnosis: Diagnosis,
   source: GradedSource | undefined,
   stack: readonly SourceLocation[],
 ): Wording {
@@ -248,7 +243,7 @@ function describeByCase(
 
 /** Case 1. The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
-  { shortest: failure, cause, steps }: DiagnosedFailure,
+  { shortest: failure, cause, steps }: Diagnosis,
   stack: readonly SourceLocation[],
   source?: GradedSource,
 ): Wording {
@@ -277,7 +272,7 @@ function describeThrow(
 
 /** Case 2. Says what the node did, which requirement that violates, the rule, and then the harm. */
 function describeViolation(
-  diagnosis: DiagnosedFailure,
+  diagnosis: Diagnosis,
   violated: ViolatedRequirement,
   source?: GradedSource,
 ): Wording {

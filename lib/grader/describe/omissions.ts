@@ -17,7 +17,7 @@ export function describeOmission({
   shortest: failure,
   cause,
   steps = [],
-}: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): string | undefined {
+}: Diagnosis): string | undefined {
   // A node that is built from rules omits nothing, because its types ask for every field.
   // Only the steps of such a node report which rules `fired`.
   const hasRules = steps.some(({ fired }) => fired);

@@ -36,7 +36,7 @@ export function selectStepsToNarrate({
   shortest: failure,
   cause,
   steps = [],
-}: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): ToldStep[] {
+}: Diagnosis): ToldStep[] {
   if (steps.length === 0) return [];
 
   const keySteps = findStepsByNumber(steps, findKeySteps(steps, failure, cause));

@@ -21,7 +21,6 @@ import type { Step } from '../../cluster/step.ts';
 import { listGaps } from '../../exercise/gaps.ts';
 import { countActsUntilRepeat } from '../../search/shorten-miss.ts';
 import { getSubmittedRules } from '../../student-code/json-node.ts';
-import type { Counterexample } from '../shrink/shrink.ts';
 import {
   failsAfterSameActs,
   failsInOriginalPlan,
@@ -38,10 +37,8 @@ import { findStall } from './stall.ts';
 import { hasSameFacts } from './evidence.ts';
 
 export interface Diagnosis {
-  /** The failure as the verdict has it. */
-  readonly original: Failure;
-  /** The same failure after shrinking. */
-  readonly shortest: Counterexample;
+  /** The failure, in the shortest run that was found for it. */
+  readonly shortest: Failure;
   readonly cause?: Cause;
   /** What happens in the shrunk run. Absent if the node no longer answers. */
   readonly steps?: readonly RecordedStep[];
@@ -76,7 +73,7 @@ export function diagnoseWorstFailure(
   if (!original) return undefined;
   if (verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
   let shortest = original;
-  if (original.acts.length === 0) return { original, shortest };
+  if (original.acts.length === 0) return { shortest };
 
   const budget = new StepBudget();
   const meteredNode = budget.meterSubmittedNode(node);
@@ -103,10 +100,10 @@ export function diagnoseWorstFailure(
     // Replaying a step that has hit a limit would use up the node's time again.
     const acts = shown.kind === 'limit' ? shown.acts.slice(0, -1) : shown.acts;
     const steps = budget.runUnlessSpent(() => recordSteps(meteredNode, { ...shown, acts }));
-    return { original, shortest: shown, ...(steps && { steps }), ...(cause && { cause }) };
+    return { shortest: shown, ...(steps && { steps }), ...(cause && { cause }) };
   } catch (error) {
-    if (budget.isSpent()) return { original, shortest };
-    return { original, shortest, error: error instanceof Error ? error.message : String(error) };
+    if (budget.isSpent()) return { shortest };
+    return { shortest, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
@@ -154,7 +151,7 @@ function swapRules(
   assignment: Assignment,
   node: RaftNode,
   getRules: () => ByRule | undefined,
-  { original, shortest }: Diagnosis,
+  { original, shortest }: { readonly original: Failure; readonly shortest: Failure },
   verdict: Verdict,
 ): SwapResult {
   const maxSteps = maxStepsToDiagnose(assignment);

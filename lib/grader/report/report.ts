@@ -25,7 +25,7 @@ export const visibilities = ['hidden', 'after_due_date', 'after_published'] as c
 
 export type Visibility = (typeof visibilities)[number];
 
-/** The verdict on one test. */
+/** The result of one test. */
 export interface TestResult {
   /** `03-voting/one-vote-a-term`: chapter and test, as the manifest lists them. */
   readonly id: string;
@@ -35,48 +35,42 @@ export interface TestResult {
   readonly status: TestStatus;
   readonly points: number;
   readonly maxPoints: number;
+  /**
+   * The fraction of its points that the test earns, whatever its status. Without it, a pass earns
+   * all of them, and a failure none.
+   */
+  readonly share?: number;
   /** One line: what is wrong. */
   readonly verdict: string;
   /** For a failure, several lines that help find the mistake. For a pass, what it covers, or ''. */
   readonly details: string;
+  /** Remarks for the student that cost no points, such as a type error. */
+  readonly notes?: readonly string[];
+  /** Whether the test fails only because a rule is still to be written. */
+  readonly waitsForTodo?: true;
+  /**
+   * Why an instructor should review this result: the file may be the wrong one or fail to load, the
+   * points may be too high, or the grading computer may be to blame.
+   */
+  readonly doubt?: string;
+  /** The test as a tape suite would have it. */
+  readonly code?: string;
+  /** Set if a course hides the test from its students. */
+  readonly visibility?: Visibility;
+  /** How long the test took, by the wall clock. */
+  readonly milliseconds: number;
+
+  // Where the mistake is, and the run that shows it.
+
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
   /** The rule that the diagnosis blames for this failure. */
   readonly finding?: BlamedRule;
   /** The short form of the verdict, for the failure to look at first. */
   readonly problem?: Problem;
-  /**
-   * Set on `safety`: the attacks (scripted runs against one rule) that an exercise has faced. If
-   * `safety` passes, each is decided as survived or lost.
-   */
-  readonly attacks?: readonly AttackResult[];
-  /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */
-  readonly wrongFunction?: Problem;
-  /** Whether nothing could run, as after a syntax error. */
-  readonly failsToLoad?: true;
-  /** Whether the test fails only because a rule is still to be written. */
-  readonly waitsForTodo?: true;
-  /**
-   * A sample of what the node printed, if no run fails. Otherwise, the prints are in `problem`, and
-   * only the text format shows them.
-   */
-  readonly printed?: readonly string[];
-  /** Whether the program hit a time limit, so that a faster machine might give another result. */
-  readonly wasTooSlow?: true;
-  /**
-   * Why an instructor should review this result: the file may be the wrong one or fail to load, the
-   * points may be too high, or the grading computer may be to blame.
-   */
-  readonly doubt?: string;
-  /** Remarks for the student that cost no points, such as a type error. */
-  readonly notes?: readonly string[];
-  /** Whether one of its notes reports a type error. */
-  readonly hasTypeError?: true;
-  /**
-   * The fraction of its points that the test earns, whatever its status. Without it, a pass earns
-   * all of them, and a failure none.
-   */
-  readonly share?: number;
+  /** A location in the submission, if one is known. The line counts from 1. */
+  readonly file?: string;
+  readonly line?: number;
   /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;
   /** The command that debugs a step of the failing run, if one file is graded in a terminal. */
@@ -88,15 +82,26 @@ export interface TestResult {
   readonly picture?: string;
   /** The failing run, as the content of a trace file. */
   readonly trace?: string;
-  /** The test as a tape suite would have it. */
-  readonly code?: string;
-  /** Set if a course hides the test from its students. */
-  readonly visibility?: Visibility;
-  /** A location in the submission, if one is known. The line counts from 1. */
-  readonly file?: string;
-  readonly line?: number;
-  /** How long the test took, by the wall clock. */
-  readonly milliseconds: number;
+
+  // What grading found out about the chapter's submission as a whole. A report has no record for a
+  // chapter, so its tests carry these fields.
+
+  /**
+   * Set on `safety`: the attacks (scripted runs against one rule) that an exercise has faced. If
+   * `safety` passes, each is decided as survived or lost.
+   */
+  readonly attacks?: readonly AttackResult[];
+  /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */
+  readonly wrongFunction?: Problem;
+  /** Whether nothing could run, as after a syntax error. */
+  readonly failsToLoad?: true;
+  /** Whether the program hit a time limit, so that a faster machine might give another result. */
+  readonly wasTooSlow?: true;
+  /**
+   * A sample of what the node printed, if no run fails. Otherwise, the prints are in `problem`, and
+   * only the text format shows them.
+   */
+  readonly printed?: readonly string[];
 }
 
 interface DebugCommand {
@@ -104,7 +109,7 @@ interface DebugCommand {
   readonly command: string;
 }
 
-/** The verdict on one submission. */
+/** The results of one submission. */
 export interface Report {
   /** The random seed. With the same seed, the same submission gets the same result. */
   readonly seed?: number;

@@ -12,6 +12,7 @@ import type { Cause } from '../diagnose/evidence.ts';
 import { formatCheckAssertion, formatGoalAssertion } from './tape-code.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
+import { findWorstFailure } from '../judge/verdict.ts';
 import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest, scoreVerdict, listGradedTests } from '../score/score.ts';
 import { buildDiagnostic } from '../describe/describe.ts';
@@ -94,7 +95,11 @@ export function buildTestResults(
     };
     const failure = failures.get(test);
     if (failure === undefined) return passing;
-    return { ...passing, status: 'failed', ...reportFailure(assignment, failure, context) };
+    return {
+      ...passing,
+      status: 'failed',
+      ...reportFailure(assignment, verdict, failure, context),
+    };
   };
 
   // A departure contradicts the paper, and the first normally fails `paper`. But it may also be why
@@ -189,14 +194,15 @@ const describeUncountedDepartures = ({ title }: GradedTest) =>
 
 function reportFailure(
   assignment: Assignment,
+  verdict: Verdict,
   failure: Failure | string,
   { diagnosis, shown, source, node, traced }: ResultContext,
 ): Partial<UnscoredResult> {
   // A failure that no single run shows is just a sentence.
   if (typeof failure === 'string') return { verdict: failure };
 
-  // Only one failure was diagnosed, and it becomes the main failure, which reports show first.
-  const isMain = diagnosis?.original === failure;
+  // Only the worst failure is diagnosed, and it becomes the main failure, which reports show first.
+  const isMain = diagnosis !== undefined && failure === findWorstFailure(verdict);
   const explainedRun = isMain ? diagnosis.shortest : failure;
   const throwStack = traced ? findThrowStack(traced, explainedRun) : [];
   const throwLocation = throwStack[0];

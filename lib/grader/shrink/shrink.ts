@@ -20,9 +20,6 @@ import { playPlan } from '../judge/play.ts';
 import type { BrokenCheck, FailedStep, Failure, MissedGoal } from '../judge/verdict.ts';
 import type { StepBudget } from './step-budget.ts';
 
-/** A failure in the shortest run that was found for it. */
-export type Counterexample = Failure;
-
 /**
  * Shrinks as far as the budget allows, which may be not at all. `node` must already charge its
  * steps to that budget.
@@ -32,7 +29,7 @@ export function shrinkFailure(
   node: RaftNode,
   failure: Failure,
   budget: StepBudget,
-): Counterexample {
+): Failure {
   // Replaying an endless loop is slow, and after a few such replays the sandbox stops answering.
   if (failure.kind === 'limit') return failure;
 

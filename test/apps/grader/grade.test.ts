@@ -131,7 +131,7 @@ longTest(
 
 test('a type error is noted on one test, and costs no points', async (t) => {
   const typeError = { kind: 'slip', file: 'raft.ts', line: 2, expression: 'x', message: 'no' };
-  // `expected` has the ID and the note of each test that is marked as having a type error.
+  // `expected` has the ID and the note of each test that reports a type error.
   const cases = [
     {
       typeCheck: { mistakes: [typeError] },
@@ -142,13 +142,14 @@ test('a type error is noted on one test, and costs no points', async (t) => {
   ];
 
   for (const { typeCheck, expected } of cases) {
-    // Being too slow adds a note, too. It comes first, and must not count as a type error.
+    // Being too slow adds a note, too. It must not replace the note about the type error.
     const answerJob = ({ kind }) => (kind === 'types' ? typeCheck : passedButTooSlow);
 
     const { tests } = await gradeWith(answerJob, { skipTypes: false });
 
-    const marked = tests.filter(({ hasTypeError }) => hasTypeError);
-    const idsAndNotes = marked.map(({ id, notes }) => [id, notes[1]]);
+    const idsAndNotes = tests.flatMap(({ id, notes = [] }) =>
+      notes.filter((note) => note.startsWith('Type error')).map((note) => [id, note]),
+    );
     t.ok(tests.every(isPassed));
     t.deepEqual(idsAndNotes, expected);
   }

@@ -46,7 +46,7 @@ export function describeFailure(
 ): GradingFailure {
   const run = diagnosis && buildFailingRun(diagnosis);
   // The diagnosis is about the main failure, so its violated check says nothing about other tests.
-  const check = test.isMain ? diagnosis?.original.check : undefined;
+  const check = test.isMain ? diagnosis?.shortest.check : undefined;
 
   let text: Pick<UnscoredResult, 'verdict' | 'details'> = test;
   let harmPage: string | undefined;

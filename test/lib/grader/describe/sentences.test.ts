@@ -6,6 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import test from 'tape';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
+import { findWorstFailure } from '../../../../lib/grader/judge/verdict.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { describeBlamedEvent } from '../../../../lib/grader/describe/differences.ts';
@@ -41,7 +42,7 @@ function gradeAndExplain(chapter: string, node: RaftNode) {
   const report = formatTextReport({ submission: 'exercise.ts', seed: 1, tests });
   const trace =
     diagnosis && recordFailureTrace(assignment, node, diagnosis.shortest, diagnosis.cause);
-  return { report, main: tests.find(({ isMain }) => isMain), diagnosis, trace, source };
+  return { report, main: tests.find(({ isMain }) => isMain), verdict, diagnosis, trace, source };
 }
 
 const gradingsByBug = new Map();
@@ -117,9 +118,9 @@ longTest('apart from its steps, a failure fits on 80×24, and its verdict is pri
 
 longTest('the trace of a missed deadline is shortened, and ends with what did not happen', (t) => {
   // This candidate doesn't count its own vote, so it needs one more.
-  const { diagnosis, trace } = gradeBug('own-vote-not-counted');
+  const { verdict, trace } = gradeBug('own-vote-not-counted');
 
-  const originalLength = diagnosis.original.acts.length;
+  const originalLength = findWorstFailure(verdict).acts.length;
   t.ok(trace.steps.length < originalLength / 2, 'less than half of the run is left');
   t.match(trace.header.outcome.says, /The nodes never agree on a leader\. After 3000 ms/);
   t.end();

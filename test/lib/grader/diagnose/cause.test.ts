@@ -7,6 +7,7 @@ import { appendEntriesDescribesLog } from '../../../../lib/checks/requirements/s
 import { FirstIndexValidator } from '../../../../lib/grader/contract/first-index.ts';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
+import { findWorstFailure } from '../../../../lib/grader/judge/verdict.ts';
 import { describeAlternativeCause } from '../../../../lib/grader/describe/cause.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
@@ -22,7 +23,7 @@ import { longTest } from '../../../tiers.ts';
 function diagnose(chapterName: string, node: RaftNode, { stopsAtFailure = true } = {}) {
   const chapter = chapterNamed(chapterName);
   const verdict = computeVerdict(chapter, node, 1, { stopsAtFailure });
-  return diagnoseWorstFailure(chapter, node, verdict);
+  return { original: findWorstFailure(verdict), ...diagnoseWorstFailure(chapter, node, verdict) };
 }
 
 const findCause = (chapterName: string, node: RaftNode) => diagnose(chapterName, node)?.cause;

@@ -165,7 +165,7 @@ test('if paper passes in spite of a departure, it names the missed goal that lis
 
 test('only the diagnosed failure is the main one, and has the run, the rule, and its line', (t) => {
   const found = { unsafe, ...missedGoals(second) };
-  const diagnosis = { original: unsafe, shortest: unsafe, cause };
+  const diagnosis = { shortest: unsafe, cause };
 
   const results = resultsFor(found, { diagnosis, source, shown: { trace: 'the run' } });
 
@@ -189,7 +189,7 @@ test('a node without a mistake gets no notes and no details', (t) => {
 });
 
 test("the notes on the diagnosed run come before paper's other notes, and replace none", (t) => {
-  const diagnosis = { original: departure, shortest: departure };
+  const diagnosis = { shortest: departure };
   // `shown` is what the student gets to see of the diagnosed run.
   const paperNotesFor = (shown) => {
     const context = { diagnosis, shown, notes: ['types'] };
@@ -224,7 +224,7 @@ test('an exception points at the line that throws, in the shortened run if there
     acts: [{ type: 'request', node: 'A', command: String(line) }],
   });
   const original = runThrowingAt(7);
-  const diagnosis = { original, shortest: runThrowingAt(9), cause };
+  const diagnosis = { shortest: runThrowingAt(9), cause };
   const reportedLine = (context) =>
     resultNamed('paper', resultsFor({ threw: original, departures: [original] }, context)).line;
 
