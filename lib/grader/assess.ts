@@ -78,9 +78,9 @@ export function assessNode(
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
-  function buildResults(explanation: ResultContext): readonly UnscoredResult[] {
+  function buildResults(diagnosed: ResultContext): readonly UnscoredResult[] {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
-    const context = { ...options, ...explanation, node, notes, causeOfContract };
+    const context = { ...options, ...diagnosed, node, notes, causeOfContract };
 
     const results = buildTestResults(assignment, verdict, context);
     // A timeout fails every test, so also report what the runs had found until then.

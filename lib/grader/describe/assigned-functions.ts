@@ -18,8 +18,8 @@ import type { ConditionExplanation } from '../../rules/step.ts';
 import { list } from '../../trace/format-values.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import { JsonNode } from '../../student-code/json-node.ts';
-import type { DiagnosticNote } from './diagnostic.ts';
-import { makeNotes } from './diagnostic.ts';
+import type { ExplanationNote } from './explanation.ts';
+import { makeNotes } from './explanation.ts';
 import { truncateFact } from './sentences.ts';
 import type { GradedSource } from './source.ts';
 import {
@@ -124,7 +124,7 @@ export function describeSuspectFunctions(
   cause: Cause,
   source: GradedSource | undefined,
   node: RaftNode | undefined,
-): DiagnosticNote[] {
+): ExplanationNote[] {
   const use = findFunctionUseByCause(chapter, cause, source);
   const secondUse = cause.alternative && findFunctionUseByCause(chapter, cause.alternative, source);
 

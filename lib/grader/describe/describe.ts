@@ -1,4 +1,4 @@
-// Builds the diagnostic for a failure: a headline and a list of notes, which ../render/ lays out.
+// Builds the explanation for a failure: a headline and a list of notes, which ../render/ lays out.
 // There are four cases: the node throws, it violates a requirement of the paper, one of its rules
 // acts differently from the reference solution, or the cluster stalls for no known reason.
 //
@@ -25,8 +25,8 @@ import {
   findFunctionUseByCause,
 } from './assigned-functions.ts';
 import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
-import type { Diagnostic, DiagnosticNote, RunEnding } from './diagnostic.ts';
-import { makeNotes, makeSpoilerNotes } from './diagnostic.ts';
+import type { Explanation, ExplanationNote, RunEnding } from './explanation.ts';
+import { makeNotes, makeSpoilerNotes } from './explanation.ts';
 import { describeDifferencesFromReference, describeBlamedEvent } from './differences.ts';
 import { formatHarmRunCommand } from './harm-runs.ts';
 import { describeOmission } from './omissions.ts';
@@ -64,20 +64,20 @@ interface Context {
   readonly node: RaftNode | undefined;
 }
 
-/** The part of a diagnostic that depends on which of the four cases applies. */
-type Wording = Pick<Diagnostic, 'headline' | 'liveHeadline' | 'notes'>;
+/** The part of an explanation that depends on which of the four cases applies. */
+type Wording = Pick<Explanation, 'headline' | 'liveHeadline' | 'notes'>;
 
 /**
  * `stack` has the locations in the submission at which the node throws, the innermost first. If
  * `node` is given, we call the student's functions in it, to show what they return.
  */
-export function buildDiagnostic(
+export function buildExplanation(
   assignment: Assignment,
   subject: Subject,
   source?: GradedSource,
   stack: readonly SourceLocation[] = [],
   node?: RaftNode,
-): Diagnostic {
+): Explanation {
   if ('undiagnosed' in subject) return describeUndiagnosed(subject.undiagnosed, stack);
 
   const context = { assignment, source, stack, node };
@@ -85,7 +85,7 @@ export function buildDiagnostic(
   return describeDiagnosed(subject, context);
 }
 
-function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[]): Diagnostic {
+function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[]): Explanation {
   const diagnosis = { shortest: failure };
   const violated = findFailedRequirement(failure);
   const wording = violated
@@ -97,7 +97,7 @@ function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[])
 function describeBreach(
   subject: ContractBreach,
   { assignment, source, stack, node }: Context,
-): Diagnostic {
+): Explanation {
   const { breach, cause } = subject;
   const functionNotes = describeSuspectFunctions(assignment, cause, source, node);
   const summary = summarizeCause(assignment, subject, source, stack, functionNotes);
@@ -116,7 +116,7 @@ function describeBreach(
   };
 }
 
-function describeDiagnosed(subject: Diagnosis, context: Context): Diagnostic {
+function describeDiagnosed(subject: Diagnosis, context: Context): Explanation {
   const { assignment, source, stack, node } = context;
   const { shortest: failure, cause, error } = subject;
   const diagnosis = addDeliveryRemark(subject);
@@ -208,7 +208,7 @@ function addDeliveryRemark(diagnosis: Diagnosis): Diagnosis {
  * The grader finds a cause only by a violated requirement, or by swapping rules for the reference
  * solution's. Without a cause, a marked step is just where the run fails, so we warn the reader.
  */
-function describeMissingCause({ shortest, cause, steps = [] }: Diagnosis): DiagnosticNote[] {
+function describeMissingCause({ shortest, cause, steps = [] }: Diagnosis): ExplanationNote[] {
   if (cause || steps.length === 0) return [];
 
   const [step] = findSuspectSteps(shortest, cause);
@@ -341,7 +341,7 @@ const formatViolated = ({ name, paper }: ViolatedRequirement) =>
  * A node defines the fields of its messages itself. So we may be unable to tell whether the sender
  * wrote a wrong value or the receiver misread it, and then we name both steps.
  */
-function describeSenderOrReceiver(cause: Cause | undefined): DiagnosticNote[] {
+function describeSenderOrReceiver(cause: Cause | undefined): ExplanationNote[] {
   if (cause?.line?.otherStep === undefined || blamesRule(cause)) return [];
 
   const sendingStep = Math.min(cause.step, cause.line.otherStep);
@@ -354,7 +354,7 @@ function describeSenderOrReceiver(cause: Cause | undefined): DiagnosticNote[] {
 }
 
 /** Says what a test waited for in vain. `inHeadline` names the note that the headline repeats. */
-function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): DiagnosticNote[] {
+function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): ExplanationNote[] {
   const symptomPriority = inHeadline === 'symptom' ? 'notInFullText' : 'required';
   const stallPriority = inHeadline === 'stall' ? 'notInFullText' : 'lowest';
 
@@ -375,7 +375,7 @@ function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Diagn
 function describeLaterViolation(
   { name, paper, facts }: ViolatedRequirement,
   inHeadline: ViolatedRequirement,
-): DiagnosticNote[] {
+): ExplanationNote[] {
   if (sameContent(facts, inHeadline.facts)) return [];
   return [
     ...makeSpoilerNotes(
@@ -387,7 +387,10 @@ function describeLaterViolation(
 }
 
 /** Describes the violation in the blamed step, unless the same violation ends the run. */
-function describeMistake({ violation }: Failure, violated?: ViolatedRequirement): DiagnosticNote[] {
+function describeMistake(
+  { violation }: Failure,
+  violated?: ViolatedRequirement,
+): ExplanationNote[] {
   if (!violated) return [];
   const { name, facts, paper, says } = violated;
   if (name === violation?.property) return [];

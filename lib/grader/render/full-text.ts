@@ -1,9 +1,9 @@
-// Lays out a diagnostic (the description of one failure) as the text that `grade`, the result
-// formats, and TAP show. A diagnostic has a headline, notes with priorities, and steps from the
-// failing run. This file picks the notes that fit on a screen, and puts the steps among them.
+// Lays out the explanation of a failure as the text that `grade`, the result formats, and TAP show.
+// An explanation has a headline, notes with priorities, and steps from the failing run. This file
+// picks the notes that fit on a screen, and puts the steps among them.
 
-import type { Diagnostic, DiagnosticNote, NoteKind } from '../describe/diagnostic.ts';
-import { notePriorities } from '../describe/diagnostic.ts';
+import type { Explanation, ExplanationNote, NoteKind } from '../describe/explanation.ts';
+import { notePriorities } from '../describe/explanation.ts';
 import { formatFact } from '../describe/sentences.ts';
 import { countMarkedRows, layOutSteps, wrapWords } from './steps.ts';
 
@@ -31,11 +31,11 @@ const maxCharactersOfHeadline = 290;
 
 const indentedKinds: readonly NoteKind[] = ['evidence', 'event', 'value'];
 
-export function renderFullText(diagnostic: Diagnostic, omittedKind?: NoteKind) {
-  const { headline } = diagnostic;
-  const notes = chooseNotes(diagnostic, omittedKind);
+export function renderFullText(explanation: Explanation, omittedKind?: NoteKind) {
+  const { headline } = explanation;
+  const notes = chooseNotes(explanation, omittedKind);
   const blamesRule = notes.some(({ kind }) => kind === 'rule');
-  const stepLines = renderSteps(diagnostic, blamesRule);
+  const stepLines = renderSteps(explanation, blamesRule);
 
   const firstAfterSteps = notes.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
   const positionOfSteps = firstAfterSteps === -1 ? notes.length : firstAfterSteps;
@@ -56,10 +56,10 @@ export function renderFullText(diagnostic: Diagnostic, omittedKind?: NoteKind) {
  * fit is left out entirely, because half of a value would mislead.
  */
 function chooseNotes(
-  { headline, notes, steps = [] }: Diagnostic,
+  { headline, notes, steps = [] }: Explanation,
   omittedKind?: NoteKind,
-): DiagnosticNote[] {
-  const chosen = new Set<DiagnosticNote>();
+): ExplanationNote[] {
+  const chosen = new Set<ExplanationNote>();
   let usedRows = countRows(headline);
   for (const priority of notePriorities) {
     for (const note of notes) {
@@ -78,7 +78,7 @@ function chooseNotes(
   return notes.filter((note) => chosen.has(note) && note.kind !== 'no cause');
 }
 
-function renderSteps({ notes, steps = [] }: Diagnostic, blamesRule: boolean): string[] {
+function renderSteps({ notes, steps = [] }: Explanation, blamesRule: boolean): string[] {
   const lines = notes.filter(({ kind }) => kind === 'no cause').map(({ text }) => text);
   if (steps.length > 0) lines.push('');
 
@@ -89,7 +89,7 @@ function renderSteps({ notes, steps = [] }: Diagnostic, blamesRule: boolean): st
 }
 
 /** The note about the harm begins a new paragraph, unless nothing comes before it. */
-function formatNote({ kind, text, step }: DiagnosticNote, isFirstLine = false): string {
+function formatNote({ kind, text, step }: ExplanationNote, isFirstLine = false): string {
   if (kind === 'harm' && !isFirstLine) return `\n${text}`;
   if (!indentedKinds.includes(kind)) return text;
   const fact = step === undefined ? text : formatFact({ step, says: text });

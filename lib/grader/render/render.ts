@@ -1,10 +1,10 @@
-// A diagnostic describes one failure, as a headline and a list of notes. It can be rendered in
+// An explanation describes one failure, as a headline and a list of notes. It can be rendered in
 // three forms: as the full text of a result, as the findings in a trace, or (in this file) as a
 // `Problem` for a live screen. Renderers pick notes and lay them out; ../describe/ writes them.
 
 import type { Problem } from '../../exercise/problem.ts';
-import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
-import { selectNotes } from '../describe/diagnostic.ts';
+import type { Explanation, NoteKind } from '../describe/explanation.ts';
+import { selectNotes } from '../describe/explanation.ts';
 
 export { renderFullText } from './full-text.ts';
 export { renderFindings } from './trace-findings.ts';
@@ -13,18 +13,18 @@ export { renderFindings } from './trace-findings.ts';
  * Builds the short form that `watch` and the workshop show. Summaries that give the fix away go
  * into `answer`, which the student sees only by asking for a hint.
  */
-export function renderProblem(diagnostic: Diagnostic): Problem {
-  const { headline, liveHeadline, code, rules, hints, requirement } = diagnostic;
+export function renderProblem(explanation: Explanation): Problem {
+  const { headline, liveHeadline, code, rules, hints, requirement } = explanation;
 
   // If a rule is blamed, the facts already say what it does, and its code needs the space. So a
   // suspect step keeps just its first row.
-  const blamesRule = selectNotes(diagnostic, 'rule').length > 0;
-  const steps = diagnostic.steps?.map((step) =>
+  const blamesRule = selectNotes(explanation, 'rule').length > 0;
+  const steps = explanation.steps?.map((step) =>
     blamesRule && step.isSuspect ? { ...step, rows: step.rows.slice(0, 1) } : step,
   );
 
   const textsOf = (kind: NoteKind, { spoils = false } = {}) =>
-    selectNotes(diagnostic, kind)
+    selectNotes(explanation, kind)
       .filter((note) => note.spoils === spoils)
       .map((note) => note.text);
   const answer = textsOf('summary', { spoils: true });

@@ -1,24 +1,24 @@
-// Turns a diagnostic (the description of one failure) into fields for the header of the failing
-// run's trace, so that a walkthrough of the run can explain it. `story` says what is at stake, and
-// each "finding" is a remark by the grader about one step.
+// Turns the explanation of a failure into fields for the header of the failing run's trace, so that
+// a walkthrough of the run can explain it. `story` says what is at stake, and each "finding" is a
+// remark by the grader about one step.
 
 import type { TraceHeader } from '../../trace/trace.ts';
-import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
-import { selectNotes } from '../describe/diagnostic.ts';
+import type { Explanation, NoteKind } from '../describe/explanation.ts';
+import { selectNotes } from '../describe/explanation.ts';
 import { clauseToSentence, formatFacts } from '../describe/sentences.ts';
 
 export function renderFindings(
-  diagnostic: Diagnostic,
+  explanation: Explanation,
   lastStep: number,
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
-  if (!diagnostic.ending) return {};
-  const { harm, lesson, title, violation, isAboutDisks } = diagnostic.ending;
+  if (!explanation.ending) return {};
+  const { harm, lesson, title, violation, isAboutDisks } = explanation.ending;
   const harmSentence = harm.replace(/\.?$/, '.');
   const stake = `${harmSentence} The grader found this run. Every node in it runs the graded code.`;
 
   // A run ends either in a check's `violation`, which the header holds as it is, or with a `title`,
   // such as "A node throws". The latter needs a finding, which says what went wrong or got stuck.
-  const symptoms = selectNotes(diagnostic, 'symptom', 'stall');
+  const symptoms = selectNotes(explanation, 'symptom', 'stall');
   const says = symptoms.map(({ text }) => text).join(' ');
   const step = symptoms[0]?.step ?? lastStep;
   const symptomFindings = title === undefined ? [] : [{ step, title, says }];
@@ -27,7 +27,7 @@ export function renderFindings(
     story: { stake, teaches: lesson },
     ...(isAboutDisks && { shows: { disks: true } }),
     ...(violation && { violation }),
-    findings: [...symptomFindings, ...renderCause(diagnostic)],
+    findings: [...symptomFindings, ...renderCause(explanation)],
   };
 }
 
@@ -37,12 +37,12 @@ const maxCharactersOfDetail = 200;
 const maxDetails = 4;
 
 /** Returns the finding for the step that is to blame, or no finding if that step is unknown. */
-function renderCause(diagnostic: Diagnostic) {
-  const [event] = selectNotes(diagnostic, 'event');
+function renderCause(explanation: Explanation) {
+  const [event] = selectNotes(explanation, 'event');
   if (event?.step === undefined) return [];
 
   const textsOf = (...kinds: NoteKind[]) =>
-    selectNotes(diagnostic, ...kinds).map(({ step, text }) =>
+    selectNotes(explanation, ...kinds).map(({ step, text }) =>
       step === undefined ? text : formatFacts([{ step, says: text }]),
     );
 

@@ -14,7 +14,7 @@ import { ValidatingNode } from '../contract/contract.ts';
 import { renderFindings } from './render.ts';
 import type { Failure } from '../judge/verdict.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
-import { buildDiagnostic } from '../describe/describe.ts';
+import { buildExplanation } from '../describe/describe.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 
 /**
@@ -38,8 +38,8 @@ function recordOrThrow(
   onStep?: (step: number) => void,
 ): Trace | undefined {
   const { nodes, start, acts, violation, plan } = failure;
-  const diagnostic = buildDiagnostic(assignment, { shortest: failure, ...(cause && { cause }) });
-  const { ending } = diagnostic;
+  const explanation = buildExplanation(assignment, { shortest: failure, ...(cause && { cause }) });
+  const { ending } = explanation;
   if (!ending || acts.length === 0) return undefined;
 
   const chapter = chapterOf(assignment);
@@ -74,7 +74,7 @@ function recordOrThrow(
   if (returnsInvalidValue || hasStoppedAnswering) return undefined;
 
   const { steps } = trace;
-  return { header: { ...trace.header, ...renderFindings(diagnostic, steps.length) }, steps };
+  return { header: { ...trace.header, ...renderFindings(explanation, steps.length) }, steps };
 }
 
 /** A failure that violates no check counts against its run's goal, or against `paper` if none. */

@@ -3,7 +3,7 @@
 // the program. It changes no points.
 
 import type { Assignment } from '../../chapter/assignment.ts';
-import { buildDiagnostic } from '../describe/describe.ts';
+import { buildExplanation } from '../describe/describe.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { renderFullText } from '../render/render.ts';
 import type { ProgramCrash } from '../../student-code/errors.ts';
@@ -66,8 +66,8 @@ function listFindingsWorstFirst(
     if (!failure || !isUnrelatedToTimeout(failure)) continue;
 
     // The program has stopped answering, so the run can't be shrunk or diagnosed.
-    const diagnostic = buildDiagnostic(assignment, { undiagnosed: failure });
-    const { verdict, details } = renderFullText(diagnostic);
+    const explanation = buildExplanation(assignment, { undiagnosed: failure });
+    const { verdict, details } = renderFullText(explanation);
     const says = `This test had already failed before the program timed out: ${verdict}`;
     findings.push({ id: `${assignment.name}/${test.name}`, says, details });
   }

@@ -15,7 +15,7 @@ import type { Failure, Verdict } from '../judge/verdict.ts';
 import { findWorstFailure } from '../judge/verdict.ts';
 import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest, scoreVerdict, listGradedTests } from '../score/score.ts';
-import { buildDiagnostic } from '../describe/describe.ts';
+import { buildExplanation } from '../describe/describe.ts';
 import { findThrowStack } from '../diagnose/throw-stack.ts';
 import { renderFullText, renderProblem } from '../render/render.ts';
 import type { GradedSource } from '../describe/source.ts';
@@ -141,10 +141,10 @@ function failForBrokenContract(
   const says = `the node violates the contract: ${breach}`;
   if (!cause) return failAllTests(assignment, says);
 
-  const diagnostic = buildDiagnostic(assignment, { breach: says, cause }, source);
+  const explanation = buildExplanation(assignment, { breach: says, cause }, source);
   return failAllTests(assignment, says, {
-    ...renderFullText(diagnostic),
-    problem: renderProblem(diagnostic),
+    ...renderFullText(explanation),
+    problem: renderProblem(explanation),
     ...locateCause(cause, source),
   });
 }
@@ -207,13 +207,13 @@ function reportFailure(
   const throwStack = traced ? findThrowStack(traced, explainedRun) : [];
   const throwLocation = throwStack[0];
   const subject = isMain ? diagnosis : { undiagnosed: failure };
-  const diagnostic = buildDiagnostic(assignment, subject, source, throwStack, node);
-  if (!isMain) return { ...renderFullText(diagnostic), ...throwLocation };
+  const explanation = buildExplanation(assignment, subject, source, throwStack, node);
+  if (!isMain) return { ...renderFullText(explanation), ...throwLocation };
 
   return {
-    ...renderFullText(diagnostic),
+    ...renderFullText(explanation),
     isMain: true,
-    problem: renderProblem(diagnostic),
+    problem: renderProblem(explanation),
     ...shown,
     ...(diagnosis.cause && reportCause(diagnosis.cause, source)),
     // The line that throws is more exact than the line of the rule, so it overrides that location.

@@ -6,7 +6,7 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { Violation } from '../../../../lib/checks/property.ts';
 import { harmPagePathOf } from '../../../../lib/checks/stakes.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
-import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
+import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { hasHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
 import { describeSymptom } from '../../../../lib/grader/describe/sentences.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
@@ -42,7 +42,7 @@ export function describeFailure(
   test: UnscoredResult,
   diagnosis: Diagnosis | undefined,
   assignment: Assignment,
-  source: Parameters<typeof buildDiagnostic>[2],
+  source: Parameters<typeof buildExplanation>[2],
 ): GradingFailure {
   const run = diagnosis && buildFailingRun(diagnosis);
   // The diagnosis is about the main failure, so its violated check says nothing about other tests.
@@ -53,7 +53,7 @@ export function describeFailure(
   if (diagnosis && check) {
     // The page links to the harm run, so the text leaves out the command that shows it.
     const omittedNote = 'harm run';
-    text = renderFullText(buildDiagnostic(assignment, diagnosis, source), omittedNote);
+    text = renderFullText(buildExplanation(assignment, diagnosis, source), omittedNote);
     if (hasHarmRun(assignment, check)) {
       harmPage = harmPagePathOf(check.property).replace(/md$/, 'html');
     }

@@ -10,7 +10,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { renderProblem } from '../../../../lib/grader/render/render.ts';
-import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
+import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
@@ -166,7 +166,7 @@ test('if the cause may be in either of two rules, the code of both is shown', (t
   const cause = { ...causeIn('grant-vote'), alternative: causeIn('start-election') };
   const source = { file: 'a.ts', text: solution };
 
-  const problem = renderProblem(buildDiagnostic(voting, { shortest: missedGoal, cause }, source));
+  const problem = renderProblem(buildExplanation(voting, { shortest: missedGoal, cause }, source));
 
   assertExcerptsAreFrom(t, problem, solution);
   // "The cause is in grant-vote or in start-election." Then come the lines in which they set
@@ -183,7 +183,7 @@ test('a missed goal without a known cause shows where the cluster is stuck, and 
   };
   const shortest = { ...missedGoal, standstill };
 
-  const problem = renderProblem(buildDiagnostic(voting, { shortest }));
+  const problem = renderProblem(buildExplanation(voting, { shortest }));
 
   t.deepEqual(problem, {
     says: 'Nobody leads. A is candidate.',

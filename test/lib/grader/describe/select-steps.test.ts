@@ -7,7 +7,7 @@ import test from 'tape';
 import { writeDebugSteps } from '../../../../apps/grader/debug/write-steps.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
+import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { selectStepsToNarrate } from '../../../../lib/grader/describe/select-steps.ts';
 import { blameByRequirements } from '../../../../lib/grader/diagnose/blame-by-requirements.ts';
 import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
@@ -67,10 +67,10 @@ function explainRun(node, nodes: string[], script: (run: Run) => void, chapter =
   };
   const cause = blameByRequirements(assignment, node, shortest);
   const steps = recordSteps(node, shortest);
-  const diagnostic = buildDiagnostic(assignment, { shortest, cause, steps });
+  const explanation = buildExplanation(assignment, { shortest, cause, steps });
 
-  const { verdict, details } = renderFullText(diagnostic);
-  const screen = layOutProblem('✗', renderProblem(diagnostic), terminal);
+  const { verdict, details } = renderFullText(explanation);
+  const screen = layOutProblem('✗', renderProblem(explanation), terminal);
   return { full: joinRows([verdict, details]), screen: screen.map(stripStyles), cause };
 }
 
@@ -309,12 +309,12 @@ test('without a known cause, the marked step is only said to be where the mistak
   };
   const steps = recordSteps(alwaysThrows, shortest);
 
-  const diagnostic = buildDiagnostic(assignmentNamed('figure-2'), { shortest, steps });
+  const explanation = buildExplanation(assignmentNamed('figure-2'), { shortest, steps });
 
   // The mistake shows up in step 1, but might have been made earlier.
   // ▶ 1  A  gets  election timeout
   //         throws
-  t.match(renderFullText(diagnostic).details, /The mistake shows up in step 1, .*▶ 1 .*throws/s);
+  t.match(renderFullText(explanation).details, /The mistake shows up in step 1, .*▶ 1 .*throws/s);
   t.end();
 });
 

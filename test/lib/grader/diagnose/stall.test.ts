@@ -8,7 +8,7 @@ import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { findStall } from '../../../../lib/grader/diagnose/stall.ts';
-import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
+import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -69,7 +69,7 @@ test('a stall shows the lost message, the exchange that repeats, and the stuck v
   };
   const recorded = recordSteps(ignoresDuplicates, shortest);
   const { verdict, details } = renderFullText(
-    buildDiagnostic(chapter, { shortest, steps: recorded }),
+    buildExplanation(chapter, { shortest, steps: recorded }),
   );
 
   const repeats = steps.slice(loss.step).filter(({ node }) => node === 'B').length;

@@ -1,11 +1,11 @@
-// A diagnostic describes a failure with a headline and notes. Renderers choose among the notes by
+// An explanation describes a failure with a headline and notes. Renderers choose among the notes by
 // kind, by priority, and by whether they give away the solution (spoilers), never by their text.
 
 import test from 'tape';
-import { makeNotes, makeSpoilerNotes } from '../../../../lib/grader/describe/diagnostic.ts';
+import { makeNotes, makeSpoilerNotes } from '../../../../lib/grader/describe/explanation.ts';
 import { renderFullText, renderProblem } from '../../../../lib/grader/render/render.ts';
 
-const diagnosticWith = (...notes) => ({
+const explanationWith = (...notes) => ({
   headline: 'A votes twice.',
   code: [],
   notes: notes.flat(),
@@ -14,13 +14,13 @@ const diagnosticWith = (...notes) => ({
 test('the last free row of the full text goes to the note with the higher priority', (t) => {
   // The full text has 15 rows. The headline and these required notes leave one.
   const required = Array(13).fill('row');
-  const diagnostic = diagnosticWith(
+  const explanation = explanationWith(
     makeNotes({ kind: 'remark', priority: 'lowest' }, 'minor'),
     makeNotes({ kind: 'remark', priority: 'required' }, ...required),
     makeNotes({ kind: 'remark', priority: 'high' }, 'major'),
   );
 
-  const { details } = renderFullText(diagnostic);
+  const { details } = renderFullText(explanation);
 
   t.equal(details, [...required, 'major'].join('\n'));
   t.end();
@@ -28,24 +28,24 @@ test('the last free row of the full text goes to the note with the higher priori
 
 test('omitting one kind of note keeps a note of another kind with the same text', (t) => {
   const omittedKind = 'harm run';
-  const diagnostic = diagnosticWith(
+  const explanation = explanationWith(
     makeNotes({ kind: 'value', priority: 'high' }, 'same'),
     makeNotes({ kind: omittedKind, priority: 'low' }, 'same'),
   );
 
-  const { details } = renderFullText(diagnostic, omittedKind);
+  const { details } = renderFullText(explanation, omittedKind);
 
   t.equal(details, '  same', 'only the note of the kind value remains, which is indented');
   t.end();
 });
 
 test('renderProblem puts spoilers into `answer`, and other notes into `facts`', (t) => {
-  const diagnostic = diagnosticWith(
+  const explanation = explanationWith(
     makeNotes({ kind: 'summary', priority: 'notInFullText' }, 'yours'),
     makeSpoilerNotes({ kind: 'summary', priority: 'notInFullText' }, 'ours'),
   );
 
-  const problem = renderProblem(diagnostic);
+  const problem = renderProblem(explanation);
 
   t.deepEqual(problem, { says: 'A votes twice.', facts: ['yours'], answer: ['ours'], code: [] });
   t.end();

@@ -4,7 +4,7 @@
 
 import test from 'tape';
 import * as persistence from '../../../../lib/checks/properties/persistence.ts';
-import { buildDiagnostic } from '../../../../lib/grader/describe/describe.ts';
+import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { renderFindings } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -15,8 +15,8 @@ function findWhatIsShown(property, says: string) {
   const check = { stake: 'unsafe', property: { ...property, says } };
   const shortest = { violation, check, plan: {}, harm: '' };
 
-  const diagnostic = buildDiagnostic(chapterNamed('08-persistence'), { shortest });
-  return renderFindings(diagnostic, 1).shows;
+  const explanation = buildExplanation(chapterNamed('08-persistence'), { shortest });
+  return renderFindings(explanation, 1).shows;
 }
 
 const { restartsAsFollower, ...propertiesAboutDisks } = persistence;
@@ -40,8 +40,8 @@ test("the finding for a cause omits its facts if they are exactly the violation'
   /** The finding for a cause that cites a requirement (`line`) with these facts. */
   function describeCauseWith(facts) {
     const cause = { foundBy: 'line', step: 2, node: 'C', line: { name: 'Another', facts } };
-    const diagnostic = buildDiagnostic(chapterNamed('03-voting'), { shortest, cause });
-    return renderFindings(diagnostic, 2).findings[0].says;
+    const explanation = buildExplanation(chapterNamed('03-voting'), { shortest, cause });
+    return renderFindings(explanation, 2).findings[0].says;
   }
 
   t.doesNotMatch(describeCauseWith([earlier, later]), /C votes for A/);

@@ -1,4 +1,4 @@
-// A diagnostic is everything that the grader can say about one failure, before any layout. It is
+// An explanation is everything that the grader can say about one failure, before any layout. It is
 // mostly a list of notes, from which each renderer in ../render/ picks what it shows. The "full
 // text" is the verdict that `grade` prints. A "live screen" (the `watch` command, or the workshop
 // in the browser) is shorter, and holds back spoilers until the student asks for a hint.
@@ -6,7 +6,7 @@
 import type { Violation } from '../../checks/property.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
-export interface Diagnostic extends Pick<
+export interface Explanation extends Pick<
   Problem,
   'code' | 'rules' | 'hints' | 'steps' | 'requirement'
 > {
@@ -15,7 +15,7 @@ export interface Diagnostic extends Pick<
   /** The headline for a live screen, if it differs. It doesn't give the repair away. */
   readonly liveHeadline?: string;
   /** The notes, in reading order. */
-  readonly notes: readonly DiagnosticNote[];
+  readonly notes: readonly ExplanationNote[];
   /** Absent if there is no run to show. */
   readonly ending?: RunEnding;
 }
@@ -58,7 +58,7 @@ export type NoteKind =
 /** The order in which notes get space in the full text. */
 export const notePriorities = ['required', 'high', 'medium', 'low', 'lowest'] as const;
 
-export interface DiagnosticNote {
+export interface ExplanationNote {
   readonly kind: NoteKind;
   readonly text: string;
   /** The step of the run that the note belongs to. */
@@ -73,9 +73,9 @@ type NoteContent = string | { readonly step: number; readonly says: string } | u
 
 /** Makes a note of each content that is defined, so that callers can pass optional ones as is. */
 export function makeNotes(
-  { kind, priority }: Pick<DiagnosticNote, 'kind' | 'priority'>,
+  { kind, priority }: Pick<ExplanationNote, 'kind' | 'priority'>,
   ...contents: NoteContent[]
-): DiagnosticNote[] {
+): ExplanationNote[] {
   const common = { kind, priority, spoils: false };
   return contents
     .filter((content) => content !== undefined)
@@ -89,5 +89,5 @@ export function makeNotes(
 export const makeSpoilerNotes: typeof makeNotes = (...args) =>
   makeNotes(...args).map((note) => ({ ...note, spoils: true }));
 
-export const selectNotes = ({ notes }: Diagnostic, ...kinds: NoteKind[]): DiagnosticNote[] =>
+export const selectNotes = ({ notes }: Explanation, ...kinds: NoteKind[]): ExplanationNote[] =>
   notes.filter(({ kind }) => kinds.includes(kind));
