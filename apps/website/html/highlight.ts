@@ -2,6 +2,7 @@
 // parser sees them.
 
 import ts from 'typescript';
+import { escapeXml } from '../../../lib/presentation/diagram/markup.ts';
 
 /** Returns the code as HTML, with a `<span>` around each token that has a color. */
 export function highlightTypeScript(text: string): string {
@@ -56,11 +57,8 @@ function highlightToken(kind: ts.SyntaxKind, text: string): string {
   if (kind === ts.SyntaxKind.NumericLiteral) return wrapInSpan('number', text);
   if (kind === ts.SyntaxKind.StringLiteral) return wrapInSpan('string', text);
   if (kind >= FirstTemplateToken && kind <= LastTemplateToken) return wrapInSpan('string', text);
-  return escapeText(text);
+  return escapeXml(text);
 }
 
 const wrapInSpan = (className: string, text: string) =>
-  `<span class="${className}">${escapeText(text)}</span>`;
-
-const escapeText = (text: string) =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  `<span class="${className}">${escapeXml(text)}</span>`;

@@ -2,6 +2,7 @@
 // picture of the run that shows it. Each chapter starts with its main failure, which is the one
 // that the student should look at first.
 
+import { escapeXml } from '../../presentation/diagram/markup.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';
 import type { Report, TestResult } from './report.ts';
 import {
@@ -19,7 +20,6 @@ import {
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { escapeXml } from './junit.ts';
 import { formatChapterName } from './manifest.ts';
 import { splitOffPartialCredit } from './partial-credit.ts';
 

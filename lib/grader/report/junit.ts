@@ -1,6 +1,7 @@
 // Writes a report as JUnit XML, with a test suite for each chapter. The order of the elements, and
 // their attributes, follow Jenkins' schema (xunit-plugin, junit-10.xsd).
 
+import { escapeXml } from '../../presentation/diagram/markup.ts';
 import type { Report, TestResult } from './report.ts';
 import { groupTestsByChapter, computeScore } from './report.ts';
 import { explainTest, formatTestNotes, sanitizeLine, sanitizeLines } from './sanitize.ts';
@@ -91,14 +92,3 @@ const formatAttributes = (attributes: Attributes): string =>
   Object.entries(attributes)
     .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
-
-const entities: Readonly<Record<string, string>> = {
-  '&': '&amp;',
-  '<': '&lt;',
-  '>': '&gt;',
-  '"': '&quot;',
-};
-
-/** Escapes text for XML or HTML. */
-export const escapeXml = (text: string): string =>
-  text.replace(/[&<>"]/g, (character) => entities[character] ?? character);

@@ -1,8 +1,13 @@
 // Puts plain text into HTML and XML so that it reads as it was written.
 
-/** Escapes plain text for the content or an attribute of an element, and puts it on one line. */
+/** Escapes plain text for the content or an attribute of an element, in XML or HTML. */
+export function escapeXml(text: string): string {
+  return text.replace(/[&<>"]/g, (character) => entities[character] ?? character);
+}
+
+/** Like `escapeXml`, but first puts the text on one printable line. */
 export function escapeMarkup(text: string): string {
-  return toPrintableLine(text).replace(/[&<>"]/g, (character) => entities[character] ?? character);
+  return escapeXml(toPrintableLine(text));
 }
 
 /**

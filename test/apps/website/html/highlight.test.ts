@@ -31,6 +31,7 @@ test('highlighted code is the original again once its tags and escapes are remov
     .replace(/<[^>]+>/g, '')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
+    .replaceAll('&quot;', '"')
     .replaceAll('&amp;', '&');
 
   t.equal(plain, text);
