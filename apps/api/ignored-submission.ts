@@ -3,8 +3,9 @@
 // a submission as if it were a suite. The script that Node.js has started is either a suite, which
 // calls `underTest`, or a runner such as tape, which loads the suites in its arguments.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { basename, resolve, sep } from 'node:path';
+import { readSavedTextOrEmpty } from '../../lib/files/read-text.ts';
 import { sourceExtensionPattern } from '../../lib/exercise/imports.ts';
 import { listImportedPaths, looksLikeNode } from '../../lib/exercise/module-outline.ts';
 import { mentionsIdentifier } from '../../lib/exercise/lezer-tree.ts';
@@ -16,9 +17,7 @@ const isFolder = (path: string) => existsSync(path) && statSync(path).isDirector
 
 /** Returns an empty string unless the path is a TypeScript or JavaScript file. */
 const readCode = (path: string) =>
-  sourceExtensionPattern.test(path) && existsSync(path) && !isFolder(path)
-    ? readFileSync(path, 'utf8')
-    : '';
+  sourceExtensionPattern.test(path) ? readSavedTextOrEmpty(path) : '';
 
 const callsUnderTest = (path: string) => mentionsIdentifier(readCode(path), 'underTest');
 const importsTape = (path: string) => listImportedPaths(readCode(path)).includes('tape');

@@ -2,8 +2,9 @@
 // exercise leaves for the student to write. Each gap has three hints, and each says more than the
 // one before. Without a rule's name, the command lists the gaps that still have a `todo`.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { Argument } from 'commander';
+import { readSavedText } from '../../lib/files/read-text.ts';
 import {
   listGaps,
   hasRuleList,
@@ -12,7 +13,7 @@ import {
   findTodoLines,
 } from '../../lib/exercise/gaps.ts';
 import { parseModuleOutline } from '../../lib/exercise/module-outline.ts';
-import { maxSourceBytes, decodeSavedText, sourceLimitText } from '../../lib/files/saved-text.ts';
+import { maxSourceBytes, sourceLimitText } from '../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { formatCommand } from '../../lib/terminal/format-command.ts';
@@ -145,5 +146,5 @@ function readExercise(file: string): string {
   if (statSync(file).size > maxSourceBytes) {
     throw new UsageError(`The file ${file} is too long: ${sourceLimitText}.`);
   }
-  return decodeSavedText(readFileSync(file));
+  return readSavedText(file);
 }

@@ -6,8 +6,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, openSync, readdirSync, rmdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeText } from '../../lib/files/decode.ts';
 import type { NodeId, Saved } from '../../lib/node/contract.ts';
-import { decodeSavedText } from '../../lib/files/saved-text.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import type { DiskContents, DiskOwner } from './disk-format.ts';
@@ -122,7 +122,7 @@ function expectSameCluster(data: string, owner: DiskOwner, clusterOnDisk: string
   if (clusterOnDisk === owner.cluster) return;
 
   const { folder, formerClusters } = pathsOf(data, owner.node);
-  const formerHashes = decodeSavedText(readBytesOrEmpty(formerClusters)).split(/\s+/);
+  const formerHashes = decodeText(readBytesOrEmpty(formerClusters), formerClusters).split(/\s+/);
   if (formerHashes.includes(clusterOnDisk)) return;
 
   throw new UsageError(

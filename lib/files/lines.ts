@@ -1,7 +1,7 @@
 // Splits a log file into lines while it is being read, so that a huge file need not fit in memory.
-// It accepts UTF-8 and UTF-16 with any line endings, and works in Node.js and in a browser.
+// It accepts any line endings, and works in Node.js and in a browser.
 
-import { detectEncoding } from './saved-text.ts';
+import { decodeChunks } from './decode.ts';
 
 /** A file or a pipe. Each call of `lines` reads it from the start, in batches of lines. */
 export interface LineSource {
@@ -28,7 +28,8 @@ const lineEnding = /\r{0,2}\n|\r/;
 
 /**
  * Yields the lines of a file, a batch for each chunk of bytes. If reading fails, the error is
- * thrown after the last line that could be read. Throws UnusableLog if a line is too long.
+ * thrown after the last line that could be read. Throws UnusableLog if a line is too long, and
+ * UndecodableFile if the bytes can't be decoded.
  */
 export async function* readLineBatches(
   bytes: AsyncIterable<Uint8Array>,
@@ -41,7 +42,7 @@ export async function* readLineBatches(
   let lineCount = 0;
 
   try {
-    for await (const chunk of decodeChunks(bytes)) {
+    for await (const chunk of decodeChunks(bytes, name)) {
       const text = pendingCrs + chunk;
       pendingCrs = trailingCrsOf(text);
 
@@ -70,35 +71,6 @@ export async function* readLineBatches(
 function trailingCrsOf(text: string): string {
   if (text.endsWith('\r\r')) return '\r\r';
   return text.endsWith('\r') ? '\r' : '';
-}
-
-async function* decodeChunks(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let firstBytes: Uint8Array = new Uint8Array();
-
-  for await (const chunk of bytes) {
-    if (decoder) {
-      yield decoder.decode(chunk, { stream: true });
-      continue;
-    }
-
-    // It takes two bytes to detect the encoding, and a chunk may be shorter than that.
-    firstBytes = concatBytes(firstBytes, chunk);
-    if (firstBytes.length < 2) continue;
-
-    decoder = new TextDecoder(detectEncoding(firstBytes));
-    yield decoder.decode(firstBytes, { stream: true });
-  }
-
-  // The whole input was shorter than two bytes.
-  if (!decoder) yield new TextDecoder().decode(firstBytes);
-}
-
-function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const joined = new Uint8Array(first.length + second.length);
-  joined.set(first);
-  joined.set(second, first.length);
-  return joined;
 }
 
 /** Whether a file starts with the two magic bytes of gzip. */

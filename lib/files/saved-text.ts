@@ -1,6 +1,5 @@
-// Decodes text files as people really save them: in UTF-8 or UTF-16, with or without a byte order
-// mark (BOM), with any line endings, and sometimes with the Markdown fence that they were copied
-// with. This file also sets the size limit for a student's source file.
+// Handles text files as people really save them: too large, or with the Markdown fence that they
+// were copied with.
 
 /**
  * The limit for one source file. The longest solution has 15,000 characters. At twice this limit,
@@ -10,7 +9,7 @@ export const maxSourceCharacters = 100_000;
 
 /**
  * The size of the longest allowed text in UTF-16, at two bytes for each character and two for the
- * BOM. A larger file is refused unread.
+ * byte order mark. A larger file is refused unread.
  */
 export const maxSourceBytes = 2 * maxSourceCharacters + 2;
 
@@ -25,21 +24,6 @@ function formatMegabytes(bytes: number): string {
 export function describeFileTooLarge(maxBytes: number, actualBytes?: number): string {
   const actual = actualBytes === undefined ? 'more' : formatMegabytes(actualBytes);
   return `expected a file of at most ${formatMegabytes(maxBytes)}, but got ${actual}`;
-}
-
-/** Returns the text without a BOM, and with `\n` for every line ending. */
-export const decodeSavedText = (bytes: Uint8Array): string =>
-  new TextDecoder(detectEncoding(bytes)).decode(bytes).replace(/\r\n?/g, '\n');
-
-export function detectEncoding([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
-
-  // There is no UTF-16 BOM. But code and JSON begin with an ASCII character, and in UTF-16, one of
-  // that character's two bytes is zero.
-  if (first !== 0 && second === 0) return 'utf-16le';
-  if (first === 0 && second !== 0) return 'utf-16be';
-  return 'utf-8';
 }
 
 /** Matches a line of three or more backticks, perhaps followed by a language such as `ts`. */

@@ -2,7 +2,7 @@
 // commas.
 
 import type * as Jsonc from 'jsonc-parser';
-import { decodeSavedText } from '../files/saved-text.ts';
+import { decodeSavedText, UndecodableFile } from '../files/decode.ts';
 import { FileTooLarge, readFileWithLimit } from '../files/read-with-limit.ts';
 import { UsageError } from './flags.ts';
 
@@ -21,8 +21,9 @@ export function readLenientJson(path: string, shownAs = path): unknown {
 
 function readText(path: string, shownAs: string): string {
   try {
-    return decodeSavedText(readFileWithLimit(path, maxBytes));
+    return decodeSavedText(readFileWithLimit(path, maxBytes), shownAs);
   } catch (error) {
+    if (error instanceof UndecodableFile) throw new UsageError(error.message);
     throw error instanceof FileTooLarge ? new UsageError(`${shownAs}: ${error.message}.`) : error;
   }
 }

@@ -5,8 +5,9 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { decodeSavedText, undecodableClause, UndecodableFile } from '../files/decode.ts';
 import { isGzipped } from '../files/lines.ts';
-import { decodeSavedText, describeFileTooLarge } from '../files/saved-text.ts';
+import { describeFileTooLarge } from '../files/saved-text.ts';
 import { FileTooLarge, readFileWithLimit } from '../files/read-with-limit.ts';
 import { formatTrace, maxTraceBytes, parseTrace } from './format.ts';
 import type { Trace } from './trace.ts';
@@ -16,7 +17,16 @@ import { TraceError } from './trace.ts';
 export function readTrace(file: string): Trace {
   const bytes = readBytes(file);
   const unpacked = isGzipped(bytes) ? unpack(bytes, file) : bytes;
-  return parseTrace(decodeSavedText(unpacked), file);
+  return parseTrace(decode(unpacked, file), file);
+}
+
+function decode(bytes: Buffer, file: string): string {
+  try {
+    return decodeSavedText(bytes, file);
+  } catch (error) {
+    if (!(error instanceof UndecodableFile)) throw error;
+    throw new TraceError(file, undefined, `this file ${undecodableClause}`);
+  }
 }
 
 function readBytes(file: string): Buffer {

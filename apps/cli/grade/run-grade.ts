@@ -33,7 +33,6 @@ import { capstoneName, requireCapstoneFolder, formatCapstoneReport } from './cap
 import { createFirstCrashPrinter } from './first-crash.ts';
 import { parseFeatureList } from '../common/choose-chapter.ts';
 import { gradeAndCloseSubmission, gradeCapstoneStages } from '../../grader/capstone.ts';
-import { NotRunError } from '../../grader/submission/process-limits.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import { gradeAll } from '../../grader/gradebook/grade-all.ts';
 import type { Course } from '../../grader/course/course.ts';
@@ -44,7 +43,7 @@ import {
 } from '../../grader/course/course.ts';
 import { collectLateWarnings } from '../../grader/course/late-events.ts';
 import { withDownloads } from '../../grader/gradebook/downloads.ts';
-import { SubmissionRefusedError } from '../../grader/intake/items.ts';
+import { SubmissionRefusedError, NotRunError } from '../../grader/intake/items.ts';
 import { buildReferenceSubmission } from '../../grader/submission/reference-solution.ts';
 import type { ProgramCommands, ProgramFlags } from '../../grader/submission/programs.ts';
 import { parseProgramCommands, openProgramAtPath } from '../../grader/submission/programs.ts';

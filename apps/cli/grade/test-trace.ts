@@ -2,7 +2,8 @@
 // cluster, as a test. The test passes if a node repeats the recorded states and effects. This file
 // reads the trace, replays it, and prints the result as TAP.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -106,7 +107,7 @@ function describeSuccess(trace: Trace): string[] {
 function suggestOtherNode({ file, trace, chapter }: StoredRun): string {
   const command = `${formatCommand('test')} ${quoteForShell(file)}`;
   const exercise = resolveInProject(exerciseFile(chapter));
-  const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readFileSync(exercise, 'utf8'));
+  const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readSavedTextOrEmpty(exercise));
   return isBegun && mayBeStudentRun(chapter, trace.header)
     ? `If your exercise recorded this run, replay it with your exercise: ${command} ${quoteForShell(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;

@@ -1,17 +1,17 @@
 // Finds the files that a grading depends on, so that `watch` notices every save that can change the
-// result: the scripts that an exercise imports, the sources of a Python or Go program, and the
-// "course", which is the points and any tests that a teacher has added. A file's "stamp" is a
-// string that changes whenever the file is saved.
+// result: the scripts that an exercise imports, and the "course", which is the points and any tests
+// that a teacher has added. A file's "stamp" is a string that changes whenever the file is saved.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { resolvePackageImport } from '../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
 import { LruCache } from '../../../lib/grader/lru-cache.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { maxSourceCharacters, decodeSavedText } from '../../../lib/files/saved-text.ts';
+import { maxSourceCharacters } from '../../../lib/files/saved-text.ts';
 import type { Course } from '../../grader/course/course.ts';
 import {
   loadCourse,
@@ -105,7 +105,7 @@ function readImports(file: string): string[] {
 
   const specifiers =
     importsByStamp.get(stamp) ??
-    listImportedPaths(decodeSavedText(readFileSync(file)).slice(0, maxSourceCharacters));
+    listImportedPaths(readSavedTextOrEmpty(file).slice(0, maxSourceCharacters));
   importsByStamp.set(stamp, specifiers);
   return specifiers;
 }
@@ -118,26 +118,6 @@ function joinIgnoringCase(folder: string, path: string): string {
     joined = match !== undefined && existsSync(match) ? match : join(joined, name);
   }
   return joined;
-}
-
-/**
- * Lists the folders with Python or Go files, from this folder down. It enters a subfolder only if
- * this folder's code, or that of the folders above it (`codeAbove`), mentions the subfolder's name
- * and so may import it. That keeps the search out of a large virtual environment.
- */
-export function listProgramFolders(folder: string, codeAbove = ''): string[] {
-  const entries = tryOrUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? [];
-  const sources = entries.filter(({ name }) => /\.(py|go)$/.test(name));
-  const texts = sources.map(({ name }) =>
-    tryOrUndefined(() => readFileSync(join(folder, name), 'utf8')),
-  );
-  const code = codeAbove + texts.join('\n');
-
-  // Each check writes a debug.py into `graded`, which must not count as a save.
-  const subfolders = entries
-    .filter((entry) => entry.isDirectory() && entry.name !== 'graded' && code.includes(entry.name))
-    .flatMap(({ name }) => listProgramFolders(join(folder, name), code));
-  return sources.length > 0 ? [folder, ...subfolders] : subfolders;
 }
 
 /**

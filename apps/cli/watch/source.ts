@@ -1,8 +1,9 @@
 // The grader runs a program in another language, such as Python or Go, without reading its files.
 // So it can name the line of an error, but not quote it. This adds those lines for `watch`.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { buildProblemAtLine } from '../../../lib/type-check/advice/problem-at-line.ts';
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { buildTestProblem } from './answer.ts';
@@ -24,7 +25,7 @@ function attachSource(test: TestResult, folder: string): TestResult {
   const file = relative('', resolve(folder, location.file));
   if (!existsSync(file) || !statSync(file).isFile()) return test;
 
-  const source = { file, text: readFileSync(file, 'utf8') };
+  const source = { file, text: readSavedTextOrEmpty(file) };
   const unusedHeadline = '';
   const { code } = buildProblemAtLine(unusedHeadline, source, location.line);
   return { ...test, problem: { ...buildTestProblem(test), code } };

@@ -6,13 +6,12 @@
 
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { list } from '../../../lib/trace/format-values.ts';
-import { NotRunError } from '../submission/process-limits.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashContent } from './fingerprints.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 import { listSubmissionContents, unsupportedArchivePattern } from '../intake/contents.ts';
-import { NoWorkError, SubmissionRefusedError } from '../intake/items.ts';
+import { NoWorkError, SubmissionRefusedError, NotRunError } from '../intake/items.ts';
 import type { StoredRow, StudentWork } from './results-folder.ts';
 import { openSubmissionInFolder } from '../submission/submissions.ts';
 import {

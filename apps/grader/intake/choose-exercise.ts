@@ -125,7 +125,7 @@ function readCandidates(files: readonly LocatedFile[]): Promise<CandidateFile[]>
   const sorted = files.toSorted((one, other) => rankPath(one) - rankPath(other));
   return Promise.all(
     sorted.slice(0, maxCandidateFiles).map(async (found) => {
-      const { text } = await readSubmittedFile(found.file, '');
+      const { text } = await readSubmittedFile(found.file, found.path.join('/'));
       return { found, text: text.trim() };
     }),
   );

@@ -16,8 +16,8 @@ import {
   isNameOfCopy,
   isScriptFileName,
   originalStemOf,
-  readSubmittedFile,
   stemOf,
+  peekAtSubmittedFile,
 } from './sources.ts';
 
 /**
@@ -140,7 +140,7 @@ function isGenericName(name: string): boolean {
 
 /** For an import of `./lib/util.ts`, the list includes `lib` and `util`. */
 async function readImportedStems({ file }: LocatedFile): Promise<string[]> {
-  const { text } = await readSubmittedFile(file, '');
+  const text = (await peekAtSubmittedFile(file)) ?? '';
   return listImportedPaths(text)
     .filter((path) => path.startsWith('.'))
     .flatMap((path) => path.split('/').map(stemOf));
@@ -151,7 +151,7 @@ function isCopyOfAny(name: string, names: readonly string[]): boolean {
   return names.some((each) => stemOf(each) === originalStemOf(name));
 }
 
-/** Whether an upload has an exercise or a Raft, or an archive that we can't look into. */
+/** Whether an upload has an exercise or a Raft, or a file that we can't look into. */
 async function mayHoldWork(
   upload: StudentUpload,
   filesInFolder: readonly LocatedFile[],
@@ -171,7 +171,9 @@ async function mayHoldWork(
   for (const found of sources.slice(0, maxCandidateFiles)) {
     if (isCalledExercise(found) || isCalledRaft(found)) return true;
 
-    const { text } = await readSubmittedFile(found.file, '');
+    const text = await peekAtSubmittedFile(found.file);
+    if (text === undefined) return true;
+
     const language = languageOf(found.file.name) ?? 'TypeScript';
     const looksLikeWork = language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language];
     if (looksLikeWork(text)) return true;

@@ -51,6 +51,12 @@ export class SubmissionRefusedError extends UsageError {}
 /** Everything could be read, and none of it is what was asked for. */
 export class NoWorkError extends SubmissionRefusedError {}
 
+/**
+ * The program was not run, through no fault of the student. So it gets no result at all, since
+ * any format would show a result as 0 points.
+ */
+export class NotRunError extends SubmissionRefusedError {}
+
 export const createVirtualFolder = (name: string, items: readonly IntakeItem[]): IntakeFolder => ({
   kind: 'folder',
   name,

@@ -2,8 +2,8 @@
 // and Canvas (see canvas.ts) put the student into the item's name. Gradescope lists the students in
 // a separate file.
 
+import { decodeSavedText } from '../../../lib/files/decode.ts';
 import { isRecord } from '../../../lib/node/canonical.ts';
-import { decodeSavedText } from '../../../lib/files/saved-text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { parseCanvasOrigins, isFromCanvas } from './canvas.ts';
 import type { IntakeItem } from './items.ts';
@@ -117,7 +117,7 @@ async function readGradescopeStudents(
 
   // We parse only the folders' names and their submitters. The rest is the output of earlier
   // gradings, which is many times as long.
-  const text = decodeSavedText(await file.read());
+  const text = decodeSavedText(await file.read(), file.name);
   const excerpts = text.match(/^\S.*:\n|^ {2}:submitters:\n(?: {2}[- ] .*\n?)*/gm) ?? [];
   // With this schema, every value stays text, so `007` keeps its zeros.
   const document = parseDocument(excerpts.join(''), { schema: 'failsafe' });

@@ -9,7 +9,7 @@ import type { IntakeFile, IntakeFolder, IntakeItem } from './items.ts';
 import { isJunkFile, isSupportedArchive } from './items.ts';
 import { languageOf, looksLikeProgram } from './choose-program.ts';
 import { isFromPlatform } from './platforms.ts';
-import { readSubmittedFile } from './sources.ts';
+import { peekAtSubmittedFile } from './sources.ts';
 
 /** Whether a project keeps its work in a folder of this name. */
 export const isWorkFolder = (name: string): boolean =>
@@ -88,6 +88,9 @@ async function mayBeStudent(item: IntakeItem): Promise<boolean> {
 async function hasNode(file: IntakeFile): Promise<boolean> {
   const language = languageOf(file.name);
   if (!language) return false;
-  const { text } = await readSubmittedFile(file, file.name);
+
+  const text = await peekAtSubmittedFile(file);
+  // A file that can't be decoded may be someone's work, and so needs a row.
+  if (text === undefined) return true;
   return language === 'TypeScript' ? looksLikeNode(text) : looksLikeProgram[language](text);
 }

@@ -1,17 +1,18 @@
 // Recognizes and reads a student's source files. On the way to us, browsers, editors, and course
 // platforms rename them (`exercise (1).ts.txt`), and students save them in the wrong format.
 
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { decodeSavedText, UndecodableFile } from '../../../lib/files/decode.ts';
 import {
   maxSourceBytes,
   maxSourceCharacters,
-  decodeSavedText,
   sourceLimitText,
   stripMarkdownFence,
 } from '../../../lib/files/saved-text.ts';
 import type { SubmissionFile } from '../../../lib/student-code/submitted.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import type { IntakeFile } from './items.ts';
-import { SubmissionRefusedError } from './items.ts';
+import { SubmissionRefusedError, NotRunError } from './items.ts';
 
 /** Whether a file is TypeScript or JavaScript. An exercise may have lost its extension. */
 export const isScriptFileName = (name: string): boolean =>
@@ -37,9 +38,18 @@ export const originalStemOf = (name: string): string =>
 
 export const isNameOfCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
 
+/** Throws NotRunError if the bytes can't be decoded, because the code in them may be correct. */
+export function decodeSubmittedText(bytes: Uint8Array, name: string): string {
+  try {
+    return decodeSavedText(bytes, sanitizeLine(name));
+  } catch (error) {
+    throw error instanceof UndecodableFile ? new NotRunError(error.message) : error;
+  }
+}
+
 /**
  * Reads a file's code, and labels it with `name` for messages. If the student's file is unusable,
- * the result has an empty text and a `problem`.
+ * the result has an empty text and a `problem`. Throws NotRunError if it can't be decoded.
  */
 export async function readSubmittedFile(file: IntakeFile, name: string): Promise<SubmissionFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });
@@ -47,7 +57,7 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
   if (file.bytes > maxSourceBytes) return tooLong;
 
   try {
-    const text = decodeSavedText(await file.read());
+    const text = decodeSubmittedText(await file.read(), name || file.name);
     if (text.length > maxSourceCharacters) return tooLong;
 
     // RTF, PDF, and zip files (such as .docx) begin like this.
@@ -64,7 +74,21 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
         )
       : { name, text: code };
   } catch (error) {
+    if (error instanceof NotRunError) throw error;
     if (error instanceof SubmissionRefusedError) return unusable(error.message.replace(/\.$/, ''));
+    throw error;
+  }
+}
+
+/**
+ * Reads a file's code to tell whose work it is, where one student's file must not stop the whole
+ * class. Returns undefined if it can't be decoded.
+ */
+export async function peekAtSubmittedFile(file: IntakeFile): Promise<string | undefined> {
+  try {
+    return (await readSubmittedFile(file, file.name)).text;
+  } catch (error) {
+    if (error instanceof NotRunError) return undefined;
     throw error;
   }
 }

@@ -24,7 +24,7 @@ import type {
 } from '../../../lib/student-code/submitted.ts';
 import { linkSubmittedSource } from '../../../lib/student-code/submitted.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { SubmissionRefusedError } from '../intake/items.ts';
+import { SubmissionRefusedError, NotRunError } from '../intake/items.ts';
 import { loadSubmittedNode } from './load.ts';
 import type { Submission } from './submissions.ts';
 import { openSubmissionAtPath } from './submissions.ts';
@@ -118,7 +118,7 @@ export const listEarlierExercisePaths = (chapter: Chapter, path: string): string
     (each) => findExerciseNear(path, each) ?? [],
   );
 
-/** Returns undefined if the exercise is missing, refused, or blank. */
+/** Returns undefined if the exercise is missing, refused, or blank. A NotRunError passes on. */
 async function readBegunExercise(
   chapter: Chapter,
   laterPath: string,
@@ -128,7 +128,7 @@ async function readBegunExercise(
 
   const submission = await openSubmissionAtPath(path, { chapters: [chapter] }).catch(
     (error: unknown) => {
-      if (!(error instanceof SubmissionRefusedError)) throw error;
+      if (error instanceof NotRunError || !(error instanceof SubmissionRefusedError)) throw error;
     },
   );
   const submitted = submission?.exercises.get(chapter)?.submitted;

@@ -2,28 +2,19 @@
 // its "companions", may be parts of the program or mere drafts. So we try several sets of files.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { decodeSavedText } from '../../../lib/files/saved-text.ts';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { dependsOnGoFile, selectGoCompanionFiles } from '../intake/go-companion-files.ts';
 
 /** With these variables, a build downloads nothing, and starts no C compiler. */
 export const offlineGoEnv = { GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
 
-/** Returns no text if the file can't be read: an editor may remove it briefly while it saves. */
-function readText(path: string): string {
-  try {
-    return statSync(path).isFile() ? decodeSavedText(readFileSync(path)) : '';
-  } catch {
-    return '';
-  }
-}
-
 /** Lists the other files that may belong to a program. The list is empty unless it is Go. */
 export function listGoCompanionPaths(file: string): string[] {
-  if (!file.endsWith('.go') || readText(file) === '') return [];
+  if (!file.endsWith('.go') || readSavedTextOrEmpty(file) === '') return [];
   const folder = dirname(file);
-  const read = (name: string) => ({ name, text: readText(join(folder, name)) });
+  const read = (name: string) => ({ name, text: readSavedTextOrEmpty(join(folder, name)) });
   const names = readdirSync(folder).filter((name) => name.endsWith('.go'));
   return selectGoCompanionFiles(read(basename(file)), names.map(read)).map(({ name }) =>
     join(folder, name),
@@ -65,7 +56,9 @@ export function listGoBuildsToTry(file: string, companions: readonly string[]): 
   if (included.length < companions.length) builds.push([file, ...included]);
 
   // If the file needs no companion, its own errors are the ones to show, so it also comes last.
-  const needsCompanion = included.some((path) => dependsOnGoFile(readText(file), readText(path)));
+  const needsCompanion = included.some((path) =>
+    dependsOnGoFile(readSavedTextOrEmpty(file), readSavedTextOrEmpty(path)),
+  );
   if (!needsCompanion) builds.push([file]);
   return builds;
 }

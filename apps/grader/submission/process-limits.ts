@@ -9,7 +9,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { decodeSavedText, stripMarkdownFence } from '../../../lib/files/saved-text.ts';
+import { stripMarkdownFence } from '../../../lib/files/saved-text.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
@@ -29,9 +29,9 @@ import type { LocatedFile } from '../intake/contents.ts';
 import type { GoSource } from '../intake/go-companion-files.ts';
 import { selectGoCompanionFiles } from '../intake/go-companion-files.ts';
 import type { IntakeFile, IntakeFolder } from '../intake/items.ts';
-import { SubmissionRefusedError } from '../intake/items.ts';
+import { SubmissionRefusedError, NotRunError } from '../intake/items.ts';
 import { languageOf } from '../intake/choose-program.ts';
-import { readSubmittedFile } from '../intake/sources.ts';
+import { readSubmittedFile, decodeSubmittedText } from '../intake/sources.ts';
 
 /**
  * The limits for each process of a Raft node. A node needs about 10 MB, and all its answers in
@@ -66,12 +66,6 @@ for round in 1 2 3 4 5 6 7 8 9 10; do
   kill -9 $left
 done
 chmod -R u+rwx "$1"; rm -rf "$1"`;
-
-/**
- * The program was not run, through no fault of the student. So it gets no result at all, since
- * any format would show a result as 0 points.
- */
-export class NotRunError extends SubmissionRefusedError {}
 
 export interface ConfinedProgram {
   readonly program: ExternalProgram;
@@ -289,11 +283,11 @@ async function readSources(
     }
 
     const content = await file.read();
-    const text = decodeSavedText(content);
+    const text = decodeSubmittedText(content, path);
     const code = stripMarkdownFence(text) ?? text;
     // A file without a Markdown fence keeps its bytes, because Python lets it declare its encoding.
     sources.set(path, code === text ? content : Buffer.from(code));
-    codeSoFar += content.toString();
+    codeSoFar += text;
   }
 
   async function addFolder(folder: IntakeFolder | undefined, prefix: string): Promise<void> {

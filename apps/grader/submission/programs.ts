@@ -4,6 +4,7 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { assertSourcesDecodable } from './program-sources.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
@@ -189,6 +190,8 @@ function buildSubmission(
   { chapters }: GradingScope,
   commands: ProgramCommands,
 ): Submission {
+  assertSourcesDecodable(folder);
+
   const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };
   return { title, chapters, exercises: new Map(chapters.map((chapter) => [chapter, exercise])) };
 }

@@ -2,7 +2,8 @@
 //
 // 1. submissions.ts builds a Submission from the files that ../intake/ finds.
 // 2. load.ts starts one of its programs as a Raft node.
-// 3. programs.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare other languages.
+// 3. programs.ts, program-sources.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare
+//    other languages.
 // 4. build-on-own-exercises.ts, suite-submission.ts, and reference-solution.ts build special
 //    cases.
 // 5. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
@@ -24,7 +25,7 @@ import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { confineProgram, NotRunError } from './process-limits.ts';
+import { confineProgram } from './process-limits.ts';
 import type { ChosenFile } from '../intake/choose-exercise.ts';
 import {
   chooseExerciseFile,
@@ -41,6 +42,7 @@ import {
   openIntakeItem,
   NoWorkError,
   SubmissionRefusedError,
+  NotRunError,
 } from '../intake/items.ts';
 import {
   isBlankStarter,

@@ -4,6 +4,7 @@
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { decodeText } from '../../../lib/files/decode.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { GoModule } from './imports.ts';
 import { listImportedPackages } from './imports.ts';
@@ -141,6 +142,6 @@ function sortBestFirst(rafts: readonly string[], top: string): string[] {
 
 function findGoMod(folder: string): GoFile | undefined {
   const path = join(folder, 'go.mod');
-  if (existsSync(path)) return { path, text: readFileSync(path, 'utf8') };
+  if (existsSync(path)) return { path, text: decodeText(readFileSync(path), path) };
   return dirname(folder) === folder ? undefined : findGoMod(dirname(folder));
 }

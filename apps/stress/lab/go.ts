@@ -3,8 +3,9 @@
 // Throughout, `into` is the folder with the copy.
 
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { Lab } from './find.ts';
 
@@ -92,7 +93,7 @@ async function refuseSharedLoopVariables(into: string, installed: number): Promi
     /^(.+?):(\d+):\d+: moved to heap: (\w+)/gm,
   )) {
     const path = resolve(into, file);
-    const code = existsSync(path) ? readFileSync(path, 'utf8').split('\n')[Number(line) - 1] : '';
+    const code = readSavedTextOrEmpty(path).split('\n')[Number(line) - 1];
     if (/^\s*for\b/.test(code ?? '')) {
       throw new UsageError(
         `This lab needs Go 1.22 or later, but you have Go 1.${installed}. In Go 1.${installed}, all iterations of the loop at ${path}:${line} would share the variable ${name}. Upgrade Go, and run this command again.`,

@@ -3,6 +3,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { decodeText } from '../../../lib/files/decode.ts';
 
 export interface GoFile {
   readonly path: string;
@@ -20,7 +21,7 @@ const readMatchingFiles = (folder: string, names: RegExp): GoFile[] =>
     .filter((name) => names.test(name))
     .map((name) => join(folder, name))
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
-    .map((path) => ({ path, text: readFileSync(path, 'utf8').replace(/^\uFEFF/, '') }));
+    .map((path) => ({ path, text: decodeText(readFileSync(path), path) }));
 
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 

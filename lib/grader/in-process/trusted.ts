@@ -2,14 +2,15 @@
 // runs the command: a course's tests, or a node for a real cluster. esbuild bundles the file with
 // its relative imports, but leaves out packages and the modules that it shares with this process.
 
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { createRequire, isBuiltin, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { build } from 'esbuild';
+import { readSavedText } from '../../files/read-text.ts';
 import { packageRoot, resolveRuntimeFile, resolvePackageSource } from '../../files/root.ts';
-import { decodeSavedText, stripMarkdownFence } from '../../files/saved-text.ts';
+import { stripMarkdownFence } from '../../files/saved-text.ts';
 import { ProgramError } from '../../student-code/errors.ts';
 import { toProgramError } from '../sandbox/bundle.ts';
 import { resolvePackageImport } from '../../exercise/imports.ts';
@@ -138,7 +139,7 @@ const shareModulesPlugin: Plugin = {
   name: 'sharing',
   setup(builder) {
     builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
-      const contents = stripMarkdownFence(decodeSavedText(readFileSync(path)));
+      const contents = stripMarkdownFence(readSavedText(path));
       if (contents === undefined) {
         throw new ProgramError(
           'the file contains several Markdown code blocks; save only the code itself',

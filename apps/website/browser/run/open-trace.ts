@@ -1,6 +1,7 @@
 // Turns a trace, which is a recorded run, into a live run that the reader can step through and take
 // over. It does so by building a scenario whose script repeats the recorded acts.
 
+import { UndecodableFile } from '../../../../lib/files/decode.ts';
 import { findMismatchStep } from '../../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
@@ -26,6 +27,7 @@ export async function readLiveRunFromFile(
   try {
     for await (const lines of (await openFileAsSource(file)).lines()) batches.push(lines);
   } catch (error) {
+    if (error instanceof UndecodableFile) throw error;
     throw new Error(`The file ${file.name} is damaged or is too large to open as a trace.`, {
       cause: error,
     });

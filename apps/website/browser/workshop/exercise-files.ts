@@ -2,11 +2,11 @@
 // between exercises and paths, which follow the layout that the `grade` command expects, and reads
 // the code from a file. An exercise is named after its chapter (`03-voting`), or is `capstone`.
 
+import { decodeSavedText, UndecodableFile } from '../../../../lib/files/decode.ts';
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import {
   maxSourceBytes,
   maxSourceCharacters,
-  decodeSavedText,
   sourceLimitText,
   stripMarkdownFence,
 } from '../../../../lib/files/saved-text.ts';
@@ -66,7 +66,7 @@ export async function readExerciseCode(
   const tooLong = new UnloadableFileError(`The file ${name} is too long: ${sourceLimitText}.`);
   if (bytes > maxSourceBytes) throw tooLong;
 
-  const text = decodeSavedText(new Uint8Array(await read()));
+  const text = decodeExercise(new Uint8Array(await read()), name);
   if (text.length > maxSourceCharacters) throw tooLong;
 
   // RTF and PDF have a signature at the start, and a NUL character means a binary file.
@@ -85,4 +85,12 @@ export async function readExerciseCode(
 
   // A student's project imports from the package, whose root is two folders above an exercise.
   return code.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
+}
+
+function decodeExercise(bytes: Uint8Array, name: string): string {
+  try {
+    return decodeSavedText(bytes, name);
+  } catch (error) {
+    throw error instanceof UndecodableFile ? new UnloadableFileError(error.message) : error;
+  }
 }

@@ -7,6 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { readTrace } from '../../../../lib/trace/files.ts';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../../apps/grader/grade.ts';
 import { compileSuiteFile } from '../../../../apps/grader/course/suite-file.ts';
@@ -278,13 +279,14 @@ test("a course's files can be read after an editor on Windows has saved them", a
 
 test('cluster.json and a trace can be read after an editor on Windows has saved them', (t) => {
   const cluster = { voters: [], nodes: {}, secret: '' };
+  const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
   const folder = createFolderWith({
     'cluster.json': asSavedOnWindows(JSON.stringify(cluster, null, 2)),
+    'run.jsonl': asSavedOnWindows(trace),
   });
-  const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
 
   t.deepEqual(readClusterFile(join(folder, 'cluster.json')), cluster);
-  t.deepEqual(parseTrace(asSavedOnWindows(trace), 'trace'), parseTrace(trace, 'trace'));
+  t.deepEqual(readTrace(join(folder, 'run.jsonl')), parseTrace(trace, 'trace'));
   t.end();
 });
 

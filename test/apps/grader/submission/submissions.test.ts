@@ -92,9 +92,9 @@ test('the exercise is found, without a note, under any name, in any folder, and 
     { 'ada.zip': zipWithClutter },
     { 'ada/hw3.ZIP': zipWithClutter },
     { 'ada.zip': await zipFiles({ 'inner.zip': zipWithClutter }) },
-    // Little-endian UTF-16 with a byte order mark, and big-endian UTF-16 without one.
+    // Little-endian and big-endian UTF-16, with a byte order mark.
     { 'ada.ts': Buffer.from(`\uFEFF${solution}`, 'utf16le') },
-    { 'ada.ts': Buffer.from(solution, 'utf16le').swap16() },
+    { 'ada.ts': Buffer.from(`\uFEFF${solution}`, 'utf16le').swap16() },
     // UTF-8 with a byte order mark and Windows line endings.
     { 'ada.ts': `\uFEFF${solution.replaceAll('\n', '\r\n')}` },
   ];

@@ -59,6 +59,17 @@ test('work loads after macOS or Windows has zipped it again', async (t) => {
   }
 });
 
+test('UTF-16 without a byte order mark is refused, alone or in a zip file', async (t) => {
+  const bytes = Buffer.from(code, 'utf16le');
+
+  const fromFile = await load(bytes, 'exercise.ts');
+  const fromZip = await load(await zipOf({ [votingPath]: bytes }));
+
+  for (const message of [fromFile, fromZip]) {
+    t.match(message, /exercise\.ts seems to be in UTF-16 without a byte order mark/);
+  }
+});
+
 test("of a zipped project, only the student's exercise loads, with relative imports", async (t) => {
   const project = await zipOf({
     [`my-raft/${votingPath}`]: code.replace('../../', 'raft-notebook/'),

@@ -3,8 +3,8 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { listProgramFolders } from '../../../../apps/cli/watch/inputs.ts';
-import { createFolderWith } from '../../grader/handed-in.ts';
+import { listProgramFolders } from '../../../../apps/grader/submission/program-sources.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 test('a subfolder is watched if the program mentions it and it has code, unless it is ours', (t) => {
   const folder = createFolderWith({
