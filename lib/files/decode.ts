@@ -25,7 +25,10 @@ const checkedCharacters = 1000;
  * pass for a program with a syntax error, or for a log without events.
  */
 function assertReadable(text: string, name: string): void {
-  if (/([ -~]\0){4}/.test(text.slice(0, checkedCharacters))) throw new UndecodableFile(name);
+  // Code may open with a long comment in Chinese, but even then its first character is ASCII.
+  const beginsWithWideAscii = /^\0?[\t\n\r -~]\0/.test(text);
+  const hasWideAsciiWord = /([ -~]\0){4}/.test(text.slice(0, checkedCharacters));
+  if (beginsWithWideAscii || hasWideAsciiWord) throw new UndecodableFile(name);
 }
 
 /** Throws UndecodableFile, whose message calls the file `name`. */

@@ -40,16 +40,18 @@ test('UTF-8, and UTF-16 with a byte order mark, give the text without the mark',
 test('UTF-16 without a byte order mark is refused, whatever it begins with', async (t) => {
   const refusal =
     'The text in a.ts seems to be in UTF-16 without a byte order mark, so it cannot be read; save it as UTF-8.';
+  const longComment = '//每个节点在一个任期内只能投一票\n'.repeat(100);
 
-  for (const each of [text, `投票\n${text}`, `\n\n${text}`]) {
+  for (const each of [text, `投票\n${text}`, `\n\n${text}`, longComment + text]) {
     t.deepEqual(await decodeEveryWay(inUtf16(each)), [refusal], 'little-endian');
     t.deepEqual(await decodeEveryWay(inUtf16(each).swap16()), [refusal], 'big-endian');
   }
 });
 
 test('UTF-8 is read even if it is empty, tiny, or has NUL characters', async (t) => {
-  // A log that is truncated while its program keeps writing begins with NULs.
-  for (const each of ['', 'a', `${'\0'.repeat(50)}leader`, "join('\0')"]) {
+  // A log that is truncated while its program keeps writing begins with NULs. So do the
+  // files that macOS puts beside a program, such as `._raft.py`.
+  for (const each of ['', 'a', `${'\0'.repeat(50)}leader`, "join('\0')", '\0\x05\x16\x07']) {
     t.deepEqual(await decodeEveryWay(Buffer.from(each)), [each]);
   }
 });
