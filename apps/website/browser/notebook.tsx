@@ -95,8 +95,9 @@ if (isWorker) {
   serveViolationSearch(chapters);
 } else {
   void startPage();
-  // The address is read at startup, so a link to a run on the open page needs a reload.
-  addEventListener('hashchange', () => {
+  // The address is read at startup, so a link to a run on the open page needs a reload. Unlike
+  // `hashchange`, this event also fires for a link that equals the address.
+  addEventListener('popstate', () => {
     if (/^#(run|moves|chapter)=/.test(location.hash)) location.reload();
   });
 }

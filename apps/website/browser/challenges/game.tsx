@@ -15,7 +15,7 @@ import { challengePage } from '../../../../lib/chapter/files.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { usePresentationMode } from '../lecture/presentation.ts';
 import { savePageToContinue, saveChallengeWin } from '../platform/progress.ts';
-import { saveMovesInHistory, readMovesFromHistory } from './saved-moves.ts';
+import { readSavedMoves, saveMoves, useMovesAcrossEntries } from './saved-moves.ts';
 import { PlayerAttempt } from './play.tsx';
 import { RealRulesReplay, SolutionReplay } from './replays.tsx';
 import type { ChallengeProps } from './screen.tsx';
@@ -26,9 +26,6 @@ interface Props extends Omit<ChallengeProps, 'presentation'> {
   /** The very first challenge points at what to click. */
   readonly isFirst: boolean;
 }
-
-/** This is more moves than anybody plays. The limit keeps a link from freezing the page. */
-const maxLinkedMoves = 300;
 
 type View =
   // The reader's game, as the page opens.
@@ -45,12 +42,8 @@ type View =
 export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
   const challengeProps = { chapter, challenge, presentation: usePresentationMode() };
 
-  // The browser's history has the reader's latest moves, so it takes precedence over the link.
   // Playing the moves reveals any that are impossible, as in a link that was cut off.
-  const restoredMoves = useMemo(
-    () => playAttempt(chapter, challenge, readMovesFromHistory() ?? readMovesFromLink()).moves,
-    [],
-  );
+  const restoredMoves = useMemo(() => playAttempt(chapter, challenge, readSavedMoves()).moves, []);
   const initialMoveNames = useMemo(
     () => restoredMoves.filter((move) => move.isPossible).map((move) => move.name),
     [],
@@ -58,6 +51,7 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
   const [moveNames, setMoveNames] = useState<readonly string[]>(initialMoveNames);
   const [view, setView] = useState<View>('start');
   const attempt = useMemo(() => playAttempt(chapter, challenge, moveNames), [moveNames]);
+  useMovesAcrossEntries(moveNames);
 
   useEffect(() => {
     if (!isEmbedded()) savePageToContinue(challengePage(challenge.name), challenge.title);
@@ -65,7 +59,7 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
 
   const changeMoves = (newMoveNames: readonly string[]) => {
     setMoveNames(newMoveNames);
-    saveMovesInHistory(newMoveNames);
+    saveMoves(newMoveNames);
 
     const isWon = playAttempt(chapter, challenge, newMoveNames).wonAt !== undefined;
     if (!isWon) return;
@@ -135,10 +129,4 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
       {linksAfterWin}
     </PlayerAttempt>
   );
-}
-
-/** Reads the move names from an address such as `#moves=timeout+A,crash+B`. */
-function readMovesFromLink(): string[] {
-  const field = new URLSearchParams(location.hash.slice(1)).get('moves') ?? '';
-  return field.split(',').filter(Boolean).slice(0, maxLinkedMoves);
 }

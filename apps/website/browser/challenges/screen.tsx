@@ -22,6 +22,7 @@ import { LectureTools } from '../lecture/tools.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { buildChallengeSetting, computePlayerFeatures } from './setting.ts';
 import { ChallengeGoals } from './panel.tsx';
+import { formatMovesAddress } from './saved-moves.ts';
 
 export interface ChallengeProps {
   readonly chapter: Chapter;
@@ -95,11 +96,6 @@ export function ChallengeScreen(props: Props) {
     showsEveryMessage: step !== wonAt,
   };
 
-  const formatLinkHash = () => {
-    if (moveNames.length === 0) return '';
-    return String(new URLSearchParams({ moves: moveNames.join(',') }));
-  };
-
   const challengeNumber = (chapter.challenges ?? []).indexOf(challenge) + 1;
   const reachedCount = reachedAt.filter((goalStep) => goalStep <= step).length;
   return (
@@ -118,7 +114,8 @@ export function ChallengeScreen(props: Props) {
           <LectureTools
             {...{ presentation, title, scene }}
             name={`${challenge.name}.move-${moveNames.length}`}
-            hash={formatLinkHash}
+            hash={() => formatMovesAddress(moveNames)}
+            keepsAddress
             pause={props.pause}
           />
         </header>

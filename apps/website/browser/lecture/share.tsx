@@ -15,6 +15,8 @@ export interface ShareMenuProps {
   readonly name: string;
   /** Returns the link's part after `#`. Undefined for a run that exists only in this browser. */
   readonly hash: (() => string) | undefined;
+  /** A copied link becomes the page's address, unless the page keeps the reader's work there. */
+  readonly keepsAddress?: boolean;
   /** Called when the menu opens, so that the reader shares the moment that they see. */
   readonly pause?: (() => void) | undefined;
 }
@@ -60,7 +62,7 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
     }
   };
   const copyLink = (link: string) => {
-    history.replaceState(null, '', link);
+    if (!props.keepsAddress) history.replaceState(null, '', link);
     return copy(link, 'Link copied');
   };
 

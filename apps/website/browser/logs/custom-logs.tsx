@@ -1,25 +1,31 @@
 // Lets the reader enter the logs of a cluster, and shows whether they can occur, who can win an
 // election, and which entries are safe. The logs can be edited as a grid or as text. Every edit
-// goes through the text, so the parser enforces the same limits for both.
+// goes through the text, so the parser enforces the same limits for both. The tab keeps the
+// reader's latest edit, and shows it after a reload, unless the address is a link to other logs.
 
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { describeAmbiguousLogs } from '../../../../lib/log-puzzles/ambiguous-input.ts';
 import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
 import { formatLogs, describeSkippedEntries } from '../../../../lib/log-puzzles/grid.ts';
 import { UnclearLogsError } from '../../../../lib/log-puzzles/limits.ts';
 import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
 import type { AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
+import { readStorage, writeStorage } from '../platform/storage.ts';
 import { AnswerExplanation, AnswerSummary } from './answers.tsx';
 import { LogGridEditor } from './editor.tsx';
 import {
   formatLogsAddress,
   CopyLinkButton,
   damagedLogsLinkWarning,
+  forgetAddressField,
   parseLogsAddress,
   useAddressField,
 } from './link.tsx';
 import { defaultLogPreset, logPresets } from './presets.ts';
 import { useLogsSolution } from './solution.ts';
+
+/** While the text has an error, the grid shows the last valid text, so both are stored. */
+const storageKeys = { validText: 'logs:valid', text: 'logs:typed' };
 
 export function CustomLogsPanel({ container }: { readonly container: Element }) {
   const [text, setText] = useState(defaultLogPreset.text);
@@ -28,15 +34,24 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
   const [picked, pick] = useState<AnswerSubject>({});
   const [error, setError] = useState<string>();
 
-  const editText = (newText: string) => {
+  /** Returns false if the text has an error. */
+  const showText = (newText: string): boolean => {
     setText(newText);
     try {
       setGrid(parseLogs(newText));
       setError(undefined);
+      return true;
     } catch (thrown) {
       if (!(thrown instanceof UnclearLogsError)) throw thrown;
       setError(`${thrown.message} The grid has not changed.`);
+      return false;
     }
+  };
+  const editText = (newText: string) => {
+    const isValid = showText(newText);
+    writeStorage(storageKeys.validText, isValid ? newText : formatLogs(grid), 'sessionStorage');
+    writeStorage(storageKeys.text, newText, 'sessionStorage');
+    forgetAddressField('logs');
   };
   /** Unlike an edit in the grid, this also forgets the picked node or entry. */
   const replaceLogs = (newText: string) => {
@@ -45,10 +60,18 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
   };
   const editGrid = (newGrid: Grid) => editText(formatLogs(newGrid));
 
+  useLayoutEffect(() => {
+    for (const key of [storageKeys.validText, storageKeys.text]) {
+      const savedText = readStorage(key, 'sessionStorage');
+      if (savedText !== undefined) showText(savedText);
+    }
+  }, []);
   useAddressField('logs', container, (fields) => {
     const linkedGrid = parseLogsAddress(fields);
-    if (linkedGrid) replaceLogs(formatLogs(linkedGrid));
-    else setError(damagedLogsLinkWarning);
+    if (!linkedGrid) return setError(damagedLogsLinkWarning);
+
+    showText(formatLogs(linkedGrid));
+    pick({});
   });
 
   const { solution, isWorking } = useLogsSolution({ grid });
@@ -106,7 +129,11 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
         {warning}
       </p>
       <div class="log-tools">
-        <CopyLinkButton address={formatLogsAddress(grid)} />
+        {error === undefined ? (
+          <CopyLinkButton address={formatLogsAddress(grid)} />
+        ) : (
+          <span class="log-note">To copy a link, first enter valid logs.</span>
+        )}
       </div>
     </section>
   );

@@ -66,6 +66,15 @@ export function useAddressField(
   }, []);
 }
 
+/**
+ * Call this when a panel no longer shows what a link has opened. Otherwise, a reload would return
+ * to the link, and opening the link again would fire no `hashchange`.
+ */
+export function forgetAddressField(field: string): void {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  if (fields.has(field)) history.replaceState(null, '', location.pathname + location.search);
+}
+
 /** `address` is the part after `#`. */
 export function CopyLinkButton({ address }: { readonly address: string }) {
   // The message about a copy is shown only as long as the address stays the same.

@@ -14,6 +14,7 @@ import {
   formatLogsAddress,
   CopyLinkButton,
   damagedLogsLinkWarning,
+  forgetAddressField,
   useAddressField,
 } from './link.tsx';
 import { useLogsSolution } from './solution.ts';
@@ -127,6 +128,7 @@ export function PracticePanel({ container }: { readonly container: Element }) {
 
   const showNextProblem = () => {
     setSeed(isLinkDamaged ? 1 : seed + 1);
+    forgetAddressField('problem');
     const title = container.querySelector('strong');
     title?.focus({ preventScroll: true });
     title?.scrollIntoView({ block: 'nearest' });

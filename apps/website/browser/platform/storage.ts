@@ -1,22 +1,24 @@
-// Wraps what the website keeps in a browser: values in `localStorage`, and an offline copy of all
-// its files, which the service worker in ../offline.ts stores. In a frame on another site, or if
-// the reader blocks cookies, even reading the storage throws, so the functions for values report
-// failure instead.
+// Wraps what the website keeps in a browser: values, and an offline copy of all its files, which
+// the service worker in ../offline.ts stores. In a frame on another site, or if the reader blocks
+// cookies, even reading the storage throws, so the functions for values report failure instead.
 
 import { siteUrl } from './site-url.ts';
 
-export function readStorage(key: string): string | undefined {
+/** All tabs share `localStorage`. Each has its own `sessionStorage`, which survives a reload. */
+type Area = 'localStorage' | 'sessionStorage';
+
+export function readStorage(key: string, area: Area = 'localStorage'): string | undefined {
   try {
-    return localStorage.getItem(key) ?? undefined;
+    return window[area].getItem(key) ?? undefined;
   } catch {
     return undefined;
   }
 }
 
 /** False if the browser refuses, or has no room left. */
-export function writeStorage(key: string, text: string): boolean {
+export function writeStorage(key: string, text: string, area: Area = 'localStorage'): boolean {
   try {
-    localStorage.setItem(key, text);
+    window[area].setItem(key, text);
     return true;
   } catch {
     return false;
@@ -33,13 +35,20 @@ export function removeFromStorage(key: string): boolean {
   }
 }
 
+/** Undefined stands for no value. By the time that a tab is told, `after` may be outdated. */
+interface StorageChange {
+  readonly before: string | undefined;
+  readonly after: string | undefined;
+}
+
 /**
  * Calls `notify` when another page has changed the key's value: a page in another tab, or a page
  * that was open before the reader went back to this one.
  */
-export function onStorageChange(key: string, notify: (text: string | undefined) => void): void {
+export function onStorageChange(key: string, notify: (change: StorageChange) => void): void {
   window.addEventListener('storage', (event) => {
-    if (event.key === key) notify(readStorage(key));
+    if (event.key !== key) return;
+    notify({ before: event.oldValue ?? undefined, after: event.newValue ?? undefined });
   });
 
   // A page in the browser's back/forward cache gets no storage events.
@@ -48,7 +57,8 @@ export function onStorageChange(key: string, notify: (text: string | undefined) 
     textWhenHidden = readStorage(key);
   });
   window.addEventListener('pageshow', ({ persisted }) => {
-    if (persisted && readStorage(key) !== textWhenHidden) notify(readStorage(key));
+    const after = readStorage(key);
+    if (persisted && after !== textWhenHidden) notify({ before: textWhenHidden, after });
   });
 }
 

@@ -103,7 +103,7 @@ async function leave(page: Page, { address }: Notebook, isReusable: boolean): Pr
 
   // The icon has the website's origin, and thus its storage, but runs no script.
   await page.goto(`${address}icon.svg`);
-  await page.evaluate('localStorage.clear()');
+  await page.evaluate('localStorage.clear(), sessionStorage.clear()');
   await page.mouse.move(0, 0);
   sparePage = page;
 }

@@ -69,11 +69,14 @@ visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => 
   await grid.getByText("The first 9 entries aren't shown").waitFor();
   await pressButton(grid, 'Add a node');
 
+  const pastedLogs = await readLogsText(grid);
+
   // A term above 20 is refused, and the grid keeps its logs.
   await grid.getByRole('textbox').fill('1 21, 1');
   t.match(await grid.getByRole('alert').innerText(), /log has 21 at index 2/);
 
   // A link has the pasted logs and the added node. It is also the page's address now.
+  await grid.getByRole('textbox').fill(pastedLogs);
   await pressButton(grid, 'Copy a link');
   await grid.getByText('Link copied').waitFor();
   const link = await page.evaluate<string>('navigator.clipboard.readText()');
@@ -97,6 +100,56 @@ visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => 
     t.match(await readResult(grid), /^These logs can occur.*safe up to/, name);
   }
 });
+
+visit('typed logs survive a reload, even with an error', address, async (t, _, page) => {
+  const grid = gridIn(page);
+  const copyButton = grid.getByRole('button', { name: 'Copy a link' });
+
+  await grid.getByRole('textbox').fill('1 2, 1');
+  await page.reload();
+  t.equal(await readLogsText(grid), '1 2, 1');
+  t.equal(await copyButton.count(), 1);
+
+  await grid.getByRole('textbox').fill('1 21, 1');
+  t.equal(await copyButton.count(), 0, 'no link to the previous logs is offered');
+
+  await page.reload();
+  t.equal(await readLogsText(grid), '1 21, 1');
+  t.deepEqual(await grid.locator('.term:not(.new)').allInnerTexts(), ['1', '2', '1']);
+});
+
+visit(
+  'an edit of linked logs survives a reload, and the link still shows its logs in that tab',
+  `${address}#logs=1.2_1&nodes=2`,
+  async (t, _, page) => {
+    const grid = gridIn(page);
+    const link = page.url();
+
+    await grid.getByRole('textbox').fill('1 3, 1');
+    await page.reload();
+    t.equal(await readLogsText(grid), '1 3, 1');
+
+    await page.goto(link);
+    await grid.getByRole('button', { name: 'A, index 2: term 2' }).waitFor();
+    t.equal(await readLogsText(grid), '1 2, 1');
+  },
+);
+
+visit(
+  'a link to a practice problem shows that problem again after the next one',
+  `${address}#problem=7`,
+  async (t, _, page) => {
+    const practice = page.getByRole('region', { name: 'Practice' });
+    const link = page.url();
+    await pressButton(practice, 'Next problem');
+    await practice.getByText('Problem 8').waitFor();
+
+    await page.goto(link);
+
+    await practice.getByText('Problem 7').waitFor();
+    t.equal(page.url(), link);
+  },
+);
 
 /** Presses Next until the caption matches, but at most 30 times. Returns the last caption. */
 async function pressNextUntil(live, pattern: RegExp) {
