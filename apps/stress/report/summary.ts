@@ -12,7 +12,7 @@ import type { StressFinding, StressJudge } from '../judge/judge.ts';
 import type { MessageTypeStats } from '../judge/message-coverage.ts';
 import type { FaultEvent, TimedEvent } from '../judge/recording.ts';
 import { buildSlownessSections } from './slowness.ts';
-import { messageRules, describeRuleCoverage } from './coverage.ts';
+import { messageRules, describeRuleCoverage, listCheckedRules } from './coverage.ts';
 import { describeUnreadMessageType, listUnreadMessageTypes } from './names-draft.ts';
 import {
   buildGroupSections,
@@ -57,6 +57,7 @@ function findInconclusiveReason({ header, ending, history }: StressJudge): strin
 
 export function computeStressVerdict(judge: StressJudge): StressVerdict {
   if (judge.finding || judge.ending?.failure) return 'broken';
+  if (listCheckedRules(judge).length === 0) return 'undecided';
   return findInconclusiveReason(judge) === undefined ? 'holds' : 'undecided';
 }
 
@@ -129,14 +130,17 @@ function buildNoFindingSection(judge: StressJudge): SummarySection {
     return { heading: 'Could not judge', isBad: true, lines };
   }
 
+  const warning = listCheckedRules(judge).length === 0 && ({ isBad: true } as const);
   if (judge.header.test !== undefined) {
     return {
+      ...warning,
       heading:
         describeRuleCoverage(judge, 'The judge found no broken rule') + formatGroupSuffix(judge),
       lines: buildNoFindingLines(judge),
     };
   }
   return {
+    ...warning,
     heading: describeRuleCoverage(judge, 'Nothing is broken in this run'),
     lines: [
       [

@@ -87,7 +87,8 @@ export class CourseTestTally {
   private readonly byKind = new Map<string, Group>();
 
   add(job: CourseTestJob, outcome: CourseTestOutcome): void {
-    this.last = job;
+    // A run in which no rule could be checked must not stand for runs in which some were.
+    if (outcome.rules > 0 || this.rules === 0) this.last = job;
     this.rules = Math.max(this.rules, outcome.rules);
 
     const kind = [
@@ -122,6 +123,7 @@ export class CourseTestTally {
   get verdict(): StressVerdict {
     const { groups } = this;
     if (countRuns(groups, isFailed) + countRuns(groups, hasFinding) > 0) return 'broken';
+    if (this.rules === 0) return 'undecided';
     return countRuns(groups, isUndecided) > 0 ? 'undecided' : 'holds';
   }
 

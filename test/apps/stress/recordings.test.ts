@@ -81,7 +81,7 @@ longTest('a bug in messages with unknown names is found only with a names file',
 
   const withoutNames = await runStress(t, args);
 
-  t.equal(withoutNames.code, 0);
+  t.equal(withoutNames.code, 2);
   // "None of the 13 message rules could be checked … melon is not understood. … --names …"
   t.match(
     withoutNames.says,

@@ -74,14 +74,15 @@ test('the headline counts the rules, and says that nothing is broken only if ele
       run: new Script(),
       // "None of the 13 message rules could be checked"
       headline: /^None of the \d+ message rules/,
+      verdict: 'undecided',
     },
   ];
 
-  for (const { run, headline } of cases) {
+  for (const { run, headline, verdict = 'holds' } of cases) {
     finish(run);
 
     t.match(summaryOf(run), headline);
-    t.equal(computeStressVerdict(run.judge), 'holds');
+    t.equal(computeStressVerdict(run.judge), verdict);
   }
   t.end();
 });
