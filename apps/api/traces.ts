@@ -23,6 +23,8 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { resolveChapterNode, recordActs, recordFreshRun } from '../../lib/chapter/scenario.ts';
 import { buildLoadedRun } from '../../lib/stepper/loaded-run.ts';
 import { formatRunAsText } from '../../lib/stepper/print.ts';
+import { assertReplaceable } from '../../lib/terminal/overwrite-guard.ts';
+import { writeTrace as writeTraceFile } from '../../lib/trace/files.ts';
 import { formatTrace } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { writeWalkthroughPage } from '../../lib/presentation/walkthrough/write.ts';
@@ -211,19 +213,27 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
   return formatRunAsText(buildLoadedRun(chapterIn(trace.header), trace));
 }
 
+/** Writes a trace file, and creates its folder. Throws if that would replace any other file. */
+export function writeTrace(trace: Trace, file: string): void {
+  assertReplaceable(file, 'trace');
+  writeTraceFile(trace, file);
+}
+
 /**
- * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Replaces
- * existing files, and returns the paths that it wrote. The story names the rules of the trace's
- * chapter, or those of `node`.
+ * Writes a trace as an illustrated story in Markdown, with its pictures beside that file, and
+ * returns the paths that it wrote. Throws if that would replace anything but an earlier story or
+ * picture. The story names the rules of the trace's chapter, or those of `node`.
  */
 export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
   if (!/\.md$/i.test(file)) {
     throw new Error(`Expected a file name with the extension .md, but got '${file}'.`);
   }
+  assertReplaceable(file, 'story');
+  const checkPicture = (path: string) => assertReplaceable(path, 'picture');
+
   if (!node) {
-    return writeWalkthroughPage(trace, rulesOf(trace), file, (name) =>
-      findPropertyHarm(chapterIn(trace.header).rubric, name),
-    );
+    const harmOf = (name: string) => findPropertyHarm(chapterIn(trace.header).rubric, name);
+    return writeWalkthroughPage(trace, rulesOf(trace), file, harmOf, checkPicture);
   }
 
   const { ok, text } = replay(trace, node);
@@ -238,5 +248,5 @@ export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): s
     ...rerun.steps[position],
     time: step.time,
   }));
-  return writeWalkthroughPage({ header, steps }, node, file);
+  return writeWalkthroughPage({ header, steps }, node, file, undefined, checkPicture);
 }

@@ -149,6 +149,7 @@ async function startNewRun(
     throw new UsageError('The `stress` command needs Linux or macOS. On Windows, use WSL.');
   }
   checkFlagsOfRun(flags);
+  if (flags.out !== undefined) await assertRecordingReplaceable(flags.out);
 
   const lab = folder === undefined ? undefined : findLab(folder);
   if (lab) checkAndAnnounceLab(lab, flags);
@@ -156,6 +157,16 @@ async function startNewRun(
   const signal = abortOnInterrupt();
   if (!lab || flags.realTime) return stressInRealTime(lab, flags, names, signal);
   return stressLab(lab, flags, names, signal);
+}
+
+async function assertRecordingReplaceable(folder: string): Promise<void> {
+  const file = join(folder, 'recording.jsonl.gz');
+  if (!existsSync(file) || statSync(file).size === 0) return;
+  if (await readRecordingHeader(await openLogSource(file, basename(file)))) return;
+
+  throw new UsageError(
+    `The file ${file} already exists and is not a recording of a stress run, so it will not be overwritten. Choose a different output path, or delete the file first.`,
+  );
 }
 
 /**
@@ -169,11 +180,13 @@ const usesCourseTests = (lab: Lab, flags: StressFlags) =>
 function checkAndAnnounceLab(lab: Lab, flags: StressFlags): void {
   if (lab.service !== undefined) checkFlagsOfService(flags, lab.raft);
 
-  // The course's tests write what the lab prints to prints.txt. That can be any text, so only a
-  // recording beside the file shows that it is our earlier output and safe to replace.
+  // The course's tests write what the lab prints to prints.txt, and those of a service may write
+  // porcupine.html. We can't recognize either by its text, so only a recording beside such a file
+  // shows that it is our earlier output and safe to replace.
   if (usesCourseTests(lab, flags) && flags.out !== undefined) {
     const hasRecording = existsSync(join(flags.out, 'recording.jsonl.gz'));
     if (!hasRecording) assertReplaceable(join(flags.out, 'prints.txt'), 'result');
+    if (!hasRecording && lab.service) assertReplaceable(join(flags.out, 'porcupine.html'), 'page');
   }
 
   console.log(`${describeChosenLab(lab)}\n`);

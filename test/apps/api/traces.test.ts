@@ -2,10 +2,10 @@
 // each highlighted moment. A program can add a remark with `note`, and choose the moments itself
 // with `turningPoint` and `mainPoint`, which take a title and a reason.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { record, render, solution, writeWalkthrough } from '../../../apps/api/index.ts';
+import { record, render, solution, writeTrace, writeWalkthrough } from '../../../apps/api/index.ts';
 import * as exercise from '../../../chapters/03-voting/exercise.ts';
 import { longTest } from '../../tiers.ts';
 import { createEmptyFolder } from '../database/folders.ts';
@@ -34,11 +34,39 @@ test("deliver() returns the receiver's state before and after the message, and i
   });
 });
 
+const recordTimeout = () => record(solution(3), options, (run) => run.timeout('A'));
+
+test('writeTrace and writeWalkthrough replace their own output, but not a handwritten file', async (t) => {
+  const trace = recordTimeout();
+  for (const write of [writeTrace, writeWalkthrough]) {
+    const file = join(createEmptyFolder(t), 'README.md');
+    write(trace, file);
+    t.doesNotThrow(() => write(trace, file));
+
+    writeFileSync(file, 'My own words');
+
+    t.throws(() => write(trace, file), /will not be overwritten/);
+    t.equal(readFileSync(file, 'utf8'), 'My own words');
+  }
+});
+
+test("writeWalkthrough writes nothing if a picture would replace the user's drawing", async (t) => {
+  const trace = recordTimeout();
+  const [page, picture] = writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'));
+  rmSync(page);
+  writeFileSync(picture, '<svg>My drawing</svg>');
+
+  for (const node of [undefined, solution(3)]) {
+    t.throws(() => writeWalkthrough(trace, page, node), /will not be overwritten/);
+  }
+
+  t.equal(readFileSync(picture, 'utf8'), '<svg>My drawing</svg>');
+  t.notOk(existsSync(page));
+});
+
 /** Writes a walkthrough, and returns what it shows while its <details> elements are closed. */
 function writeAndReadWalkthrough(t: test.Test, trace: ReturnType<typeof record>): string {
   const file = join(createEmptyFolder(t), 'story.md');
-  // docs/api.md says that writeWalkthrough replaces even a handwritten file.
-  writeFileSync(file, 'My own words');
 
   writeWalkthrough(trace, file);
 

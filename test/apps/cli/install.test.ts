@@ -90,6 +90,15 @@ test('the settings that a source needs are listed if an existing .npmrc lacks th
   t.end();
 });
 
+test("a project's own .vendor/.gitignore is kept when a tarball is added", async (t) => {
+  const project = createFolderWith({ '.vendor/.gitignore': 'mine', 'raft.tgz': 'packed' });
+
+  preparePackageSource(project, join(project, 'raft.tgz'));
+
+  t.equal(readFileSync(join(project, '.vendor/raft.tgz'), 'utf8'), 'packed');
+  t.equal(readFileSync(join(project, '.vendor/.gitignore'), 'utf8'), 'mine');
+});
+
 test("a tarball is copied into the project's .vendor folder, which the grader ignores", async (t) => {
   const home = createFolderWith({ 'raft.tgz': 'packed' });
   const project = join(home, 'new');

@@ -8,6 +8,7 @@ import test from 'tape';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { votesTwice } from '../../stress/report/moments.ts';
 import { runStress, scratchFolder } from '../../stress/command.ts';
+import { labWithServices } from '../../stress/services/lab.ts';
 
 test('the diagram goes beside the recording or into --out, and the verdict does not need it', async (t) => {
   const cwd = scratchFolder(t);
@@ -33,6 +34,29 @@ test('the diagram goes beside the recording or into --out, and the verdict does 
   t.equal(withBadOut.code, 1);
 });
 
+test("a new run does not replace a user's file that has the name of its recording", async (t) => {
+  const cwd = scratchFolder(t);
+  writeFileSync(join(cwd, 'recording.jsonl.gz'), 'mine\n');
+
+  const { code, says } = await runStress(t, ['--exec', 'true', '--out', '.'], {}, cwd);
+
+  t.equal(code, 2);
+  t.match(says, /will not be overwritten/);
+  t.equal(readFileSync(join(cwd, 'recording.jsonl.gz'), 'utf8'), 'mine\n');
+});
+
+test("a run of a service does not delete a user's porcupine.html", async (t) => {
+  const cwd = scratchFolder(t);
+  writeFileSync(join(cwd, 'porcupine.html'), 'mine');
+  const kvraft = join(labWithServices(t), 'kvraft');
+
+  const { code, says } = await runStress(t, [kvraft, '--seed', '1', '--out', '.'], {}, cwd);
+
+  t.equal(code, 2);
+  t.match(says, /porcupine\.html already exists/);
+  t.equal(readFileSync(join(cwd, 'porcupine.html'), 'utf8'), 'mine');
+});
+
 test("the draft for --names does not replace a user's file, and is accepted unedited", async (t) => {
   const cwd = scratchFolder(t);
   const recording = join(packageRoot, 'test/apps/stress/recordings/odd-names.jsonl.gz');
@@ -50,7 +74,7 @@ test("the draft for --names does not replace a user's file, and is accepted uned
 
   const withDraft = await stress('--names', 'names-draft-2.json');
 
-  t.equal(withDraft.code, 0);
+  t.equal(withDraft.code, 2);
   // The draft's guesses are ignored until the user confirms them, so `stress` still says
   // "None of the 13 message rules could be checked", and points to the same draft.
   t.match(
