@@ -1,7 +1,7 @@
 // A node that implements only Figure 2 of the Raft paper replicates commands, but has no key-value
 // store and doesn't know which client sent which command. This adapter wraps such a node, keeps the
 // store, and matches each applied entry to the request that waits for it. The adapter is as pure as
-// the node, so a replay of a recorded run can use it, too.
+// the node, so a replay of a recorded run can use it, too. adapter-sessions.ts recognizes retries.
 
 import { clientOf, configurationOf, normalizeEffects } from '../../lib/node-readers/fields.ts';
 import type {
@@ -18,6 +18,8 @@ import { execute } from '../../lib/node/key-value.ts';
 import { Log, logOf } from '../../lib/node/log.ts';
 import { tableOf } from '../../lib/node/table.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import type { AdapterSessions } from './adapter-sessions.ts';
+import { noteExecuted } from './adapter-sessions.ts';
 
 /** A request that the leader has accepted, but not yet applied. */
 interface PendingRequest {
@@ -26,7 +28,7 @@ interface PendingRequest {
   readonly after: number;
 }
 
-interface AdapterState {
+interface AdapterState extends AdapterSessions {
   /** The store after the entries up to `applied`. After a restart, the node applies them again. */
   readonly machine: KeyValues;
   readonly applied: number;
@@ -115,7 +117,7 @@ function executeApplied(before: AdapterState, state: NodeState, effects: readonl
     if (!hasNewerSnapshot) return;
     // Once an entry after the snapshot has been executed, the snapshot's store is outdated.
     if (next.applied > snapshotIndex) return;
-    next = { ...fromSnapshot, waiting: next.waiting };
+    next = { ...next, machine: fromSnapshot.machine, applied: fromSnapshot.applied };
   };
 
   for (const effect of effects) {
@@ -128,7 +130,13 @@ function executeApplied(before: AdapterState, state: NodeState, effects: readonl
       (pending) => pending.after < index && pending.request.command === command,
     );
     const waiting = next.waiting.filter((pending) => pending !== match);
-    next = { ...next, machine: store, applied: index, waiting };
+    next = {
+      ...next,
+      ...noteExecuted(next, effect, result),
+      machine: store,
+      applied: index,
+      waiting,
+    };
     if (match) {
       answers.push({ type: 'answer', ...match.request, applied: true, leaderId: state.id, result });
     }

@@ -5,6 +5,7 @@
 
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import { setTimeout } from 'node:timers/promises';
 import type {
   ClientAnswer,
   ClientCommand,
@@ -13,7 +14,11 @@ import type {
   NodeId,
 } from '../../lib/node/contract.ts';
 import { isRead } from '../../lib/node/key-value.ts';
+import { logOf } from '../../lib/node/log.ts';
 import { supportsMembershipChanges, fixedMembersMessage } from './abilities.ts';
+import type { NumberedCommand } from './adapter-sessions.ts';
+import { buildLabel, endsInLabel, hasReachedNumber } from './adapter-sessions.ts';
+import type { AdaptedState } from './adapter.ts';
 import { isAdapted } from './adapter.ts';
 import { PendingAttempts, requestKeyOf } from './attempts.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -37,8 +42,8 @@ import {
   HttpRefusal,
   parseRequestTarget,
 } from './requests.ts';
-import { latestSequenceOf, UsedSequenceNumbers } from './sequence-numbers.ts';
-import { maxStoreBytes, usesLimits } from './store.ts';
+import { sessionOf, UsedSequenceNumbers } from './sequence-numbers.ts';
+import { maxStoreBytes, restoreHashedResult, usesLimits } from './store.ts';
 import { findCrossOriginProblem, plainTextHeaders } from './cross-origin.ts';
 
 // No node knows the logs of the others, so a refusal can speak only for its own attempt.
@@ -46,6 +51,14 @@ const writeRefused =
   'This attempt changed nothing, but an earlier attempt might have taken effect, or might still take effect.';
 const changeRefused =
   'This attempt did not change the voters, but an earlier attempt might have taken effect, or might still take effect.';
+const transferRefused =
+  'This attempt did not transfer leadership, but an earlier attempt might have taken effect, or might still take effect.';
+
+/** A read of a key that no client has. Only a leader answers it, and the others name the leader. */
+const emptyRead = '<nothing>?';
+
+/** How often a node that has handed over leadership checks who leads now. */
+const leaderCheckMs = 25;
 
 interface Reply {
   readonly status: number;
@@ -72,6 +85,8 @@ export class HttpApi {
   /** Idle names for anonymous requests. Reusing them keeps the number of sessions small. */
   private readonly idleNames: AnonymousClient[] = [];
   private nameCount = 0;
+  /** The numbered writes that an adapted node was given, and has not answered yet. */
+  private readonly labeledWrites = new Set<NumberedCommand>();
   /** Supplies further warnings for the status. It can be replaced after construction. */
   warnings = (): readonly string[] => [];
   readonly usedSequenceNumbers = new UsedSequenceNumbers();
@@ -170,66 +185,103 @@ export class HttpApi {
     return { status: 200, text: client };
   }
 
-  /**
-   * Gives a command to the node. The store enforces its size limits only after `useLimitsCommand`,
-   * so a leader puts that command before each write until it has been applied.
-   */
-  private submitCommand(command: ClientCommand): Promise<ClientAnswer | undefined> {
-    const { state } = this.host;
-    const isWriteOnLeader = state.role === 'leader' && !isRead(command.command);
-    if (this.isBuiltIn && isWriteOnLeader && !usesLimits(state)) {
-      this.host.handle({ type: 'ClientRequest', command: useLimitsCommand });
-    }
+  /** Gives a command to the node. `preface` goes into the log right before it. */
+  private submitCommand(
+    command: ClientCommand,
+    preface = this.findPreface(command.command),
+  ): Promise<ClientAnswer | undefined> {
+    if (preface !== undefined) this.host.handle({ type: 'ClientRequest', command: preface });
     return this.submitEvent({ type: 'ClientRequest', ...command }, requestKeyOf(command));
   }
 
+  /** The command that a leader has to append before this one, if any. */
+  private findPreface(command: string): string | undefined {
+    const { state } = this.host;
+    if (state.role !== 'leader' || isRead(command)) return undefined;
+
+    // The store enforces its size limits only after `useLimitsCommand` has been applied.
+    if (this.isBuiltIn && !usesLimits(state)) return useLimitsCommand;
+    // A label whose write was lost must not be taken for the label of this write.
+    if (isAdapted(state) && endsInLabel(logOf(state))) return emptyRead;
+    return undefined;
+  }
+
   /** Refuses a sequence number that is outdated, or that belongs to another command. */
-  private expectUsableNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
-    const latest = latestSequenceOf(this.host.state, command.client);
+  private expectUsableNumber(command: NumberedCommand): void {
+    const latest = sessionOf(this.host.state, command.client)?.sequence ?? 0;
     if (latest > command.sequence) {
       throw new HttpRefusal(
         409,
         `The sequence number is out of date: this client has already reached number ${latest}. ${writeRefused}`,
       );
     }
-    if (
-      this.usedSequenceNumbers.isHeldByAnother(command) ||
-      this.usedSequenceNumbers.isReused(this.host.state, command)
-    ) {
+    if (this.usedSequenceNumbers.isReused(this.host.state, command)) {
       throw buildReusedNumberRefusal();
     }
   }
 
   /** Executes a write that its client has numbered. */
-  private executeNumbered(command: ClientCommand): Promise<ClientAnswer | undefined> {
-    // An adapted node (see adapter.ts) has no sessions, so it executes every attempt, perhaps with
-    // different results. Under a separate name, each attempt gets its own result.
-    if (isAdapted(this.host.state)) {
-      return this.usedSequenceNumbers.hold(command, () => this.executeAnonymously(command.command));
-    }
-    return this.usedSequenceNumbers.hold(command, () => this.executeOnce(command));
-  }
+  private async executeNumbered(command: NumberedCommand): Promise<ClientAnswer | undefined> {
+    const { state } = this.host;
+    const answer = await (isAdapted(state)
+      ? this.executeOnAdaptedNode(command, state)
+      : this.submitCommand(command));
+    if (!answer?.applied) return answer;
 
-  private async executeOnce(command: ClientCommand): Promise<ClientAnswer | undefined> {
-    const answer = await this.submitCommand(command);
     // Check for a reused number again. When the request arrived, another command with this number
     // may have been in the log, but not yet applied. Then the answer has that command's result.
-    const isOtherCommand =
-      answer?.command !== command.command ||
-      this.usedSequenceNumbers.isReused(this.host.state, command);
-    if (answer?.applied && isOtherCommand) throw buildReusedNumberRefusal();
-    return answer;
+    if (this.usedSequenceNumbers.isReused(this.host.state, command)) {
+      throw buildReusedNumberRefusal();
+    }
+    const { result = null } = answer;
+    return { ...answer, result: result && restoreHashedResult(result, command.command) };
+  }
+
+  /**
+   * Appends a write unless an earlier attempt has done so (see adapter-sessions.ts). The host
+   * handles requests before other events, so only other requests can get between check and append.
+   */
+  private async executeOnAdaptedNode(
+    command: NumberedCommand,
+    state: AdaptedState,
+  ): Promise<ClientAnswer | undefined> {
+    const { client, sequence } = command;
+    const isRepeated =
+      hasReachedNumber(state.adapter, logOf(state), command) ||
+      [...this.labeledWrites].some(
+        (other) => other.client === client && other.sequence >= sequence,
+      );
+
+    if (state.role === 'leader' && !isRepeated) {
+      this.labeledWrites.add(command);
+      const answer = await this.executeAnonymously(command.command, buildLabel(command));
+      this.labeledWrites.delete(command);
+      return answer;
+    }
+
+    // A read goes through the log, so once it is answered, the earlier attempt has been applied.
+    const answer = await this.executeAnonymously(emptyRead);
+    if (!answer?.applied) return answer;
+
+    this.expectUsableNumber(command);
+    const session = sessionOf(this.host.state, client);
+    // If a change of leaders has discarded the earlier attempt, the client has to try again.
+    if (session?.sequence !== sequence) return { ...answer, applied: false };
+    return { ...answer, result: session.result };
   }
 
   /** Executes a command under a client name that this node makes up. */
-  private async executeAnonymously(command: string): Promise<ClientAnswer | undefined> {
+  private async executeAnonymously(
+    command: string,
+    preface?: string,
+  ): Promise<ClientAnswer | undefined> {
     const name = this.idleNames.pop() ?? this.createAnonymousClient();
     name.sequence += 1;
 
     // For a read, the leader confirms its leadership with a round of heartbeats (ReadIndex). A
     // lease would not be safe here, because a paused process does not notice that time has passed.
     const request = { command, ...name, ...(isRead(command) && ({ read: 'index' } as const)) };
-    const answer = await this.submitCommand(request);
+    const answer = await this.submitCommand(request, preface);
     this.idleNames.push(name);
     return answer;
   }
@@ -354,10 +406,52 @@ export class HttpApi {
     }
 
     if (cut) this.peers.cut = cut;
-    if (isFull) this.disk.isFull = true;
-    if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });
-    if (!voters) return { status: 200, text: 'OK' };
+    if (isFull !== undefined) this.disk.isFull = isFull;
+    if (leader !== undefined) return this.transferLeadership(leader);
+    if (voters) return this.changeVoters(voters);
+    return { status: 200, text: 'OK' };
+  }
 
+  /** Answers 200 only once the target leads. */
+  private async transferLeadership(target: NodeId): Promise<Reply> {
+    const { role, configuration = [] } = this.host.state;
+    if (role === 'leader' && target !== this.id && !configuration.flat().includes(target)) {
+      throw new HttpRefusal(400, `Node ${target} is not a voter, so it cannot become the leader.`);
+    }
+
+    // If this node is the target, there is nothing to hand over. A read confirms that it leads.
+    const isOwnLeadership = role === 'leader' && target === this.id;
+    const answer = await (isOwnLeadership
+      ? this.executeAnonymously(emptyRead)
+      : this.submitTransfer(target));
+
+    // Even if the leader has given up, its TimeoutNow may still arrive.
+    if (!answer) {
+      return {
+        status: 504,
+        text: `The request timed out before node ${target} was known to lead. The transfer might still take effect.`,
+      };
+    }
+    if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/', transferRefused);
+    return { status: 200, text: 'OK' };
+  }
+
+  /** A node need not report that a transfer has succeeded, so this also watches who leads. */
+  private async submitTransfer(target: NodeId): Promise<ClientAnswer | undefined> {
+    const event = { type: 'TransferLeadership', target } as const;
+    const answer = this.submitEvent(event, `leader ${target}`);
+
+    for (;;) {
+      const outcome = await Promise.race([answer, setTimeout(leaderCheckMs, 'waiting' as const)]);
+      if (outcome !== 'waiting') return outcome;
+      if (this.host.state.role === 'leader') continue;
+
+      const redirect = await this.executeAnonymously(emptyRead);
+      if (redirect?.leaderId === target) return { ...redirect, applied: true };
+    }
+  }
+
+  private async changeVoters(voters: readonly NodeId[]): Promise<Reply> {
     const sorted = [...voters].sort();
     const command = `voters ${sorted.join(' ')}`;
     const answer = await this.submitEvent({ type: 'ChangeConfiguration', voters: sorted }, command);

@@ -29,6 +29,8 @@ export class ClusterProcesses {
   private readonly print: (text: string) => void;
   private readonly running = new Map<NodeId, ChildProcess>();
   private readonly started = new Set<NodeId>();
+  /** The nodes to which each process was told not to send. A restart forgets that. */
+  private readonly cuts = new WeakMap<ChildProcess, readonly NodeId[]>();
   /** Settles when the latest change of the voters is over. */
   private changing: Promise<unknown> = Promise.resolve();
 
@@ -41,7 +43,7 @@ export class ClusterProcesses {
 
   start(id: NodeId): void {
     if (this.running.has(id)) throw new Error(`Node ${id} is already running.`);
-    if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id} in this cluster.`);
+    this.expectKnown(id);
 
     const [file = '', ...args] = this.program;
     const child = fork(file, [...args, id], {
@@ -56,6 +58,16 @@ export class ClusterProcesses {
       this.running.delete(id);
       this.print(`${id} has ended.`);
     });
+  }
+
+  /** Waits until a node answers. Throws if it ends first, as when it refuses to start. */
+  async waitUntilResponding(id: NodeId): Promise<void> {
+    const deadline = performance.now() + 30_000;
+    while (!(await this.statusOf(id))) {
+      this.expectRunning(id);
+      if (performance.now() > deadline) throw new Error(`Node ${id} is not responding.`);
+      await setTimeout(50);
+    }
   }
 
   /** Ends a node without any warning, as `kill -9` does. */
@@ -75,21 +87,46 @@ export class ClusterProcesses {
   }
 
   resume(id: NodeId): void {
-    if (process.platform !== 'win32') this.processOf(id).kill('SIGCONT');
+    const child = this.processOf(id);
+    if (process.platform !== 'win32') child.kill('SIGCONT');
   }
 
   /** Stops a node from sending to the nodes in `to`. Without `to`, isolates it completely. */
   async cut(id: NodeId, to?: readonly NodeId[]): Promise<void> {
-    const others = [...this.running.keys()].filter((other) => other !== id);
-    await this.administer(id, { cut: to ?? others });
+    if (to?.includes(id)) throw new Error(`Node ${id} has no link to itself.`);
+
+    const isOther = (other: NodeId) => other !== id;
+    await this.addCuts(id, to ?? Object.keys(this.cluster.nodes).filter(isOther));
+    if (to) return;
+
     // Complete isolation also stops the others from sending to this node.
-    if (!to) await Promise.all(others.map((other) => this.administer(other, { cut: [id] })));
+    const others = [...this.running.keys()].filter(isOther);
+    await Promise.all(others.map((other) => this.addCuts(other, [id])));
+  }
+
+  /** A node replaces its list of cut links, so it is sent the earlier ones again. */
+  private async addCuts(id: NodeId, to: readonly NodeId[]): Promise<void> {
+    for (const other of to) this.expectKnown(other);
+
+    const child = this.processOf(id);
+    const cut = [...new Set([...(this.cuts.get(child) ?? []), ...to])];
+    this.cuts.set(child, cut);
+    await this.administer(id, { cut });
   }
 
   async heal(): Promise<void> {
-    const healAll = [...this.running.keys()].map((id) => this.administer(id, { cut: [] }));
-    // A node that does not answer yet has just started, and sends to everyone.
-    await Promise.allSettled(healAll);
+    const healAll = [...this.running].map(async ([id, child]) => {
+      this.cuts.delete(child);
+      try {
+        // A node that has just started doesn't listen yet.
+        await this.waitUntilResponding(id);
+        await this.administer(id, { cut: [] });
+      } catch (error) {
+        // The cuts of a process end with it.
+        if (this.running.get(id) === child) throw error;
+      }
+    });
+    await Promise.all(healAll);
   }
 
   /** Makes the disk of a node full. The node ends at its next write. */
@@ -101,23 +138,25 @@ export class ClusterProcesses {
   async add(id: NodeId): Promise<void> {
     if (!this.running.has(id)) this.start(id);
     await this.enqueueChange(async () => {
-      const deadline = performance.now() + 30_000;
-      while (!(await this.statusOf(id))) {
-        this.expectRunning(id);
-        if (performance.now() > deadline) throw new Error(`Node ${id} is not responding.`);
-        await setTimeout(50);
-      }
+      await this.waitUntilResponding(id);
       await this.changeVoters((voters) => [...voters.filter((voter) => voter !== id), id]);
     });
   }
 
   /** Takes a node out of the voters, unless the others could not go on without it. */
   async remove(id: NodeId): Promise<void> {
+    this.expectKnown(id);
+
     const remainingOf = (voters: readonly NodeId[]) => voters.filter((voter) => voter !== id);
     await this.enqueueChange(async () => {
       const { voters } = await this.leader();
       await this.expectMajority(remainingOf(voters), id);
+      // This goes ahead even if the leader doesn't list the node, because an earlier attempt to
+      // remove it may not be committed yet.
       await this.changeVoters(remainingOf);
+      if (!voters.includes(id)) {
+        throw new Error(`Node ${id} is not a voter, so there is nothing to remove.`);
+      }
     });
   }
 
@@ -236,6 +275,12 @@ export class ClusterProcesses {
   urlOf(id: NodeId): string {
     const { host = '', port = 0 } = this.cluster.nodes[id]?.clients ?? {};
     return `http://${host}:${port}/`;
+  }
+
+  private expectKnown(id: NodeId): void {
+    if (!Object.hasOwn(this.cluster.nodes, id)) {
+      throw new Error(`There is no node ${id} in this cluster.`);
+    }
   }
 
   private expectRunning(id: NodeId): void {

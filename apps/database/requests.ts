@@ -189,5 +189,10 @@ export function parseAdminRequest(body: string, { nodes }: ClusterFile): Order {
       throw new HttpRefusal(400, `The field "${name}" must be ${field.expected}.`);
     }
   }
+
+  // Only the leader can carry these out. A redirect to it would take the other fields along.
+  if (('voters' in order || 'leader' in order) && Object.keys(order).length > 1) {
+    throw new HttpRefusal(400, 'A request with "voters" or "leader" must have no other field.');
+  }
   return order;
 }

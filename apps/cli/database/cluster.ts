@@ -55,6 +55,14 @@ const help = `Type a command, or press Ctrl-C to stop the cluster:
 
 const helpWithMembers = `${help}  add D       starts D and makes it a voter; \`remove D\` removes it\n`;
 
+/** How many words an order has, including its verb. `set` and `cut` may have any number. */
+const wordCounts = new Map([
+  ['heal', 1],
+  ...['get', 'delete', 'crash', 'start', 'pause', 'resume', 'fill', 'add', 'remove'].map(
+    (verb) => [verb, 2] as const,
+  ),
+]);
+
 interface Flags extends NodeFlags {
   readonly nodes: number;
   readonly port: number;
@@ -376,6 +384,15 @@ async function tryOrder(running: RunningCluster, args: readonly string[]) {
   }
 }
 
+/** Without this check, `crash A B` would answer OK, and leave B running. */
+function assertNoExtraWords(verb: string, args: readonly string[]): void {
+  const extraWords = args.slice(wordCounts.get(verb) ?? args.length);
+  if (extraWords.length === 0) return;
+  throw new Error(
+    `Nothing was done, because \`${verb}\` does not expect "${extraWords.join(' ')}".`,
+  );
+}
+
 /** `target` is a key for `set`, `get`, and `delete`, and otherwise the name of a node. */
 async function performOrder(
   { processes, client, canChangeMembers }: RunningCluster,
@@ -383,6 +400,7 @@ async function performOrder(
 ): Promise<string | void> {
   const [verb = '', target = '', ...rest] = args;
   if (!canChangeMembers && ['add', 'remove'].includes(verb)) throw new Error(fixedMembersMessage);
+  assertNoExtraWords(verb, args);
 
   switch (verb) {
     case 'set':
@@ -394,7 +412,8 @@ async function performOrder(
     case 'crash':
       return processes.crash(target);
     case 'start':
-      return processes.start(target);
+      processes.start(target);
+      return processes.waitUntilResponding(target);
     case 'pause':
       return processes.pause(target);
     case 'resume':

@@ -166,7 +166,7 @@ function chooseProperties({ rules, isCustomNode }: ReplayContext) {
   if (!isCustomNode) return listFaultProperties(databaseChapter);
 
   // A custom node may be from an earlier chapter, so only the safety properties apply. If it needed
-  // the adapter, it has no sessions and may execute a retry twice, which chapter 8 still allows.
+  // the adapter, its entries name no clients, as in chapter 8.
   const lacksSessions = isAdapted(rules.init('A', ['B', 'C']));
   return lacksSessions ? persistenceChapter.properties : databaseChapter.properties;
 }

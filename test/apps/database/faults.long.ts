@@ -112,7 +112,9 @@ async function retry(changeVoters: () => Promise<void>): Promise<void> {
   for (let tries = 1; tries < 20; tries++) {
     try {
       return await changeVoters();
-    } catch {
+    } catch (error) {
+      // An earlier try may have removed the node, although it got no answer.
+      if (/nothing to remove/.test(error.message)) return;
       await setTimeout(200);
     }
   }

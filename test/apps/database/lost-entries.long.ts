@@ -20,7 +20,8 @@ const retryUntilAccepted = (change: () => Promise<void>) =>
   waitUntil(() =>
     change().then(
       () => true,
-      () => false,
+      // An earlier try may have removed the node, although it got no answer.
+      ({ message }) => /nothing to remove/.test(message),
     ),
   );
 

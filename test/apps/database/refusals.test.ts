@@ -9,7 +9,10 @@ import { adaptToDatabase } from '../../../apps/database/adapter.ts';
 import { Host } from '../../../apps/database/host.ts';
 import { HttpApi } from '../../../apps/database/http.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
+import { buildLabel } from '../../../apps/database/adapter-sessions.ts';
+import { Log } from '../../../lib/node/log.ts';
 import figure2 from '../../plain/figure-2.ts';
+import { longTest } from '../../tiers.ts';
 
 const ids = ['A', 'B', 'C'];
 const othersThan = (id) => ids.filter((other) => other !== id);
@@ -18,8 +21,8 @@ const othersThan = (id) => ids.filter((other) => other !== id);
 const annsNumber = 'client=ann&sequence=1';
 
 /** Three nodes, of which A leads and serves HTTP. No timer runs, and messages wait for `settle`. */
-async function startCluster(t, node) {
-  const states = Object.fromEntries(ids.map((id) => [id, node.init(id, othersThan(id))]));
+async function startCluster(t, node, saved = undefined) {
+  const states = Object.fromEntries(ids.map((id) => [id, node.init(id, othersThan(id), saved)]));
   const inFlight = [];
   // This emits 'handled' whenever A's host has handled a batch of events.
   const batches = new EventEmitter();
@@ -44,11 +47,13 @@ async function startCluster(t, node) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.teardown(() => server.close().closeAllConnections());
   const clients = { host: '127.0.0.1', port: server.address().port };
-  const cluster = { voters: ids, nodes: Object.fromEntries(ids.map((id) => [id, { clients }])) };
+  // D has an address, but is not a voter.
+  const nodes = Object.fromEntries([...ids, 'D'].map((id) => [id, { clients }]));
+  const cluster = { voters: ids, nodes };
   const peers = { life: 1, refusals: new Map() };
-  const unusedDisk = {};
+  const disk = { isFull: false };
   const isBuiltIn = node === limitedDatabase;
-  const api = new HttpApi('A', cluster, host, peers, unusedDisk, isBuiltIn);
+  const api = new HttpApi('A', cluster, host, peers, disk, isBuiltIn);
 
   /** Gives a node an event. The messages that it sends stay in flight. */
   async function step(id, event) {
@@ -83,7 +88,16 @@ async function startCluster(t, node) {
 
   await step('A', { type: 'ElectionTimeout' });
   await settle();
-  return { step, settle, send };
+
+  /** Sends a request, lets A replicate what it has appended, and returns the reply. */
+  async function ask(method, path, body = undefined) {
+    const { reply } = await send(method, path, body);
+    await step('A', { type: 'HeartbeatTimeout' });
+    await settle();
+    return reply;
+  }
+
+  return { step, settle, send, ask, host, disk };
 }
 
 /** Waits for the replies to these attempts, and returns their HTTP statuses. */
@@ -158,8 +172,7 @@ test('if a node refuses a write that it has appended, the client still gets the 
   t.deepEqual(await statusesOf(write), [200]);
 });
 
-test('without sessions, each attempt gets the result of its own entry', async (t) => {
-  // The node of the paper's Figure 2 doesn't remember clients, so it executes a retry again.
+test('on a node without sessions, each attempt gets the result of the first', async (t) => {
   const { step, settle, send } = await startCluster(t, adaptToDatabase(figure2));
 
   // Ann's write needs x to be 1, which it becomes only between her two attempts.
@@ -171,5 +184,111 @@ test('without sessions, each attempt gets the result of its own entry', async (t
   await settle();
 
   // 412 says that the condition failed, and 409 that the number belongs to another command.
-  t.deepEqual(await statusesOf(first, between, retry, reusedNumber), [412, 200, 200, 409]);
+  t.deepEqual(await statusesOf(first, between, retry, reusedNumber), [412, 200, 412, 409]);
+});
+
+/** What a node finds on its disk if an earlier leader has appended these entries. */
+const savedWith = (...entries) => ({
+  currentTerm: 1,
+  votedFor: null,
+  log: Log.of(entries.map((entry) => ({ term: 1, ...entry }))),
+});
+
+test('on a node without sessions, a retry does not overwrite a newer write, even after a restart', async (t) => {
+  const node = adaptToDatabase(figure2);
+  const longValue = 'old'.repeat(50);
+  const first = await startCluster(t, node);
+  await first.ask('PUT', `/x?${annsNumber}`, longValue);
+  await first.ask('PUT', '/x', 'new');
+  const restarted = await startCluster(t, node, savedWith(...first.host.state.log));
+
+  for (const { ask } of [first, restarted]) {
+    const retry = await ask('PUT', `/x?${annsNumber}&exact`, longValue);
+
+    t.deepEqual(retry, { status: 200, text: longValue });
+    t.equal((await ask('GET', '/x?exact')).text, 'new');
+  }
+});
+
+test("a label whose write was lost does not claim another client's equal write", async (t) => {
+  const label = buildLabel({ client: 'ann', sequence: 1, command: 'x=2 if x=1' });
+  const saved = savedWith({ command: 'x=1' }, { command: label });
+  const { ask } = await startCluster(t, adaptToDatabase(figure2), saved);
+
+  const other = await ask('PUT', '/x?if=1', '2');
+  const retry = await ask('PUT', `/x?if=1&${annsNumber}`, '2');
+
+  t.deepEqual([other.status, retry.status], [200, 412]);
+});
+
+test('a retry gets its result after the store has dropped its deleted key', async (t) => {
+  const writes = [
+    { method: 'DELETE', query: '', result: '<deleted>' },
+    { method: 'DELETE', query: '&if=1', result: 'yes' },
+    { method: 'PUT', query: '', body: '1', result: '1' },
+  ];
+  for (const { method, query, body, result } of writes) {
+    const sessions = { ann: { sequence: 1, result } };
+    const snapshot = {
+      lastIncludedIndex: 5,
+      lastIncludedTerm: 1,
+      configuration: [ids],
+      machine: {},
+      sessions,
+    };
+    const saved = { ...savedWith(), log: Log.empty.compactedTo(5, 1), snapshot };
+    const { ask } = await startCluster(t, limitedDatabase, saved);
+
+    const retry = await ask(method, `/x?${annsNumber}${query}`, body);
+
+    t.equal(retry.status, 200, `${method} ${query}`);
+  }
+});
+
+test('a retry gets its result although another command waits under its number', async (t) => {
+  const { step, settle, send } = await startCluster(t, limitedDatabase);
+  // This stands for an attempt that has timed out, and is still in the log.
+  await step('A', { type: 'ClientRequest', command: 'x=1', client: 'ann', sequence: 1 });
+
+  const other = await send('PUT', `/x?${annsNumber}`, '2');
+  const retry = await send('PUT', `/x?${annsNumber}`, '1');
+  await settle();
+
+  t.deepEqual(await statusesOf(other, retry), [409, 200]);
+});
+
+test('a transfer is confirmed only once the target leads, and a follower redirects it', async (t) => {
+  const { settle, send, host } = await startCluster(t, limitedDatabase);
+
+  const transfer = await send('POST', '/', '{"leader":"B"}');
+  const leaderAtReply = transfer.reply.then(() => host.state.leaderId);
+  const duringTransfer = await send('POST', '/', '{"leader":"C"}');
+  await duringTransfer.reply;
+  await settle();
+  t.equal(await leaderAtReply, 'B');
+  const onFollower = await send('POST', '/', '{"leader":"A"}');
+
+  t.deepEqual(await statusesOf(transfer, duringTransfer, onFollower), [200, 503, 307]);
+});
+
+longTest('a transfer to a node that does not answer is not confirmed', async (t) => {
+  const { step, send } = await startCluster(t, limitedDatabase);
+
+  const transfer = await send('POST', '/', '{"leader":"B"}');
+  await step('A', { type: 'ElectionTimeout' });
+
+  t.deepEqual(await statusesOf(transfer), [504]);
+});
+
+test('an administrative request gets 200 only if all of it has happened', async (t) => {
+  const { ask, disk } = await startCluster(t, limitedDatabase);
+  const statusOf = async (order) => (await ask('POST', '/', JSON.stringify(order))).status;
+
+  t.equal(await statusOf({ leader: 'A' }), 200, 'A leads already');
+  t.equal(await statusOf({ leader: 'D' }), 400, 'D is not a voter');
+  t.equal(await statusOf({ leader: 'B', cut: [] }), 400, 'a redirect would move the cut');
+
+  await statusOf({ isFull: true });
+  await statusOf({ isFull: false });
+  t.false(disk.isFull);
 });
