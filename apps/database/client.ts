@@ -4,6 +4,8 @@
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
+import type { HttpRequest } from './http-request.ts';
+import { sendRequest } from './http-request.ts';
 
 /** After this time without a reply, the client asks another node. */
 const requestTimeoutMs = 2000;
@@ -57,15 +59,15 @@ export class Client {
   }
 
   /** Runs one command at a time, because nodes refuse a number once a later one was executed. */
-  private enqueue(key: string, request: RequestInit) {
+  private enqueue(key: string, request: HttpRequest) {
     const reply = this.previous.then(() => this.execute(key, request));
     this.previous = reply.catch(() => undefined);
     return reply;
   }
 
   /** Numbers a write, sends the request, and turns a refusal into an error. */
-  private async execute(key: string, request: RequestInit) {
-    // In a path, `fetch` would drop the keys `.` and `..`.
+  private async execute(key: string, request: HttpRequest) {
+    // In a path, the URL parser would drop the keys `.` and `..`.
     // With `exact`, the node adds no line feed to its reply.
     let path = `?key=${encodeURIComponent(key)}&exact`;
     if (request.method !== 'GET') {
@@ -110,13 +112,14 @@ export class Client {
    * Asks one node after the other, until it would be no use to ask again. `hasOpenAttempt` says
    * whether a node may have accepted one of the earlier attempts.
    */
-  private async askUntilAnswered(path: string, request: RequestInit) {
+  private async askUntilAnswered(path: string, request: HttpRequest) {
     let hasOpenAttempt = false;
     for (;;) {
       const urls = this.urls();
       const url = urls[this.failures % urls.length] ?? '';
       try {
-        const reply = await send(url + path, request);
+        const signal = AbortSignal.timeout(requestTimeoutMs);
+        const reply = await sendRequest(url + path, { ...request, signal });
         // A server error may pass with time or on another node, except for a full store.
         const isFinal = reply.status < 500 || reply.status === storeFull;
         if (isFinal) return { ...reply, hasOpenAttempt };
@@ -131,15 +134,7 @@ export class Client {
   }
 }
 
-/** True if `fetch` failed because nothing listens at the address, so the request never arrived. */
+/** True if nothing listens at the address, so the request never arrived. */
 function isConnectionRefused(error: unknown): boolean {
-  const cause = error instanceof Error ? error.cause : undefined;
-  return cause instanceof Error && 'code' in cause && cause.code === 'ECONNREFUSED';
-}
-
-/** Follows redirects to the leader. */
-async function send(url: string, request: RequestInit) {
-  const response = await fetch(url, { ...request, signal: AbortSignal.timeout(requestTimeoutMs) });
-  // `response.text()` would drop a byte order mark.
-  return { status: response.status, text: Buffer.from(await response.arrayBuffer()).toString() };
+  return error instanceof Error && 'code' in error && error.code === 'ECONNREFUSED';
 }

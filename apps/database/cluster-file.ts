@@ -71,16 +71,17 @@ function describeWrongType(fields: Record<keyof ClusterFile, unknown>): string |
 
   for (const [id, addresses] of Object.entries(nodes)) {
     if (isRecord(addresses) && isAddress(addresses.clients) && isAddress(addresses.peers)) continue;
-    return `node ${id} must have "clients" and "peers", each with a "host" and a "port" from 1 to ${maxPort}`;
+    return `node ${id} must have "clients" and "peers", each with a "host", such as "localhost", and a "port" from 1 to ${maxPort}`;
   }
   return undefined;
 }
 
-/** Node.js can listen on a port in quotes, or without a host, so we accept those, too. */
 function isAddress(address: unknown): boolean {
   if (!isRecord(address)) return false;
-  if (address.host !== undefined && typeof address.host !== 'string') return false;
+  // Without a host, Node.js would listen on every network interface.
+  if (typeof address.host !== 'string' || address.host === '') return false;
 
+  // Node.js can listen on a port in quotes, so we accept that, too.
   const port = typeof address.port === 'string' ? Number(address.port) : address.port;
   return typeof port === 'number' && Number.isInteger(port) && port >= 1 && port <= maxPort;
 }

@@ -34,7 +34,7 @@ export const computeDiskOwner = (node: NodeId, { secret }: ClusterFile): DiskOwn
   cluster: createHash('sha256').update(secret).digest('hex').slice(0, 16),
 });
 
-const pathsOf = (data: string, node: NodeId) => ({
+export const pathsOf = (data: string, node: NodeId) => ({
   folder: join(data, node),
   disk: join(data, node, 'disk.log'),
   /** The receipt is outside the folder, so it survives if the folder is deleted or replaced. */

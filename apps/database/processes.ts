@@ -8,6 +8,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import { list } from '../../lib/trace/format-values.ts';
 import type { ClusterFile } from './cluster-file.ts';
+import { sendRequest } from './http-request.ts';
 
 /** How long `remove` waits for a majority of the remaining voters to answer. */
 const majorityWaitMs = 5000;
@@ -249,11 +250,11 @@ export class ClusterProcesses {
       body: JSON.stringify(order),
       signal: AbortSignal.timeout(10_000),
     };
-    const response = await fetch(this.urlOf(id), request).catch(() => {
+    const response = await sendRequest(this.urlOf(id), request).catch(() => {
       // The order may have arrived, or may wait in the socket of a paused node.
       throw new Error(`Node ${id} did not respond. The command might still take effect.`);
     });
-    if (!response.ok) throw new Error((await response.text()).trim());
+    if (response.status !== 200) throw new Error(response.text.trim());
   }
 
   /** Undefined if the node does not answer, or if a node of another cluster has its port. */
@@ -265,8 +266,9 @@ export class ClusterProcesses {
   /** What a node says about itself; undefined if it does not answer. */
   private async readFrom<T>(id: NodeId, query = ''): Promise<T | undefined> {
     try {
-      const response = await fetch(this.urlOf(id) + query, { signal: AbortSignal.timeout(500) });
-      return (await response.json()) as T;
+      const signal = AbortSignal.timeout(500);
+      const { text } = await sendRequest(this.urlOf(id) + query, { signal });
+      return JSON.parse(text) as T;
     } catch {
       return undefined;
     }

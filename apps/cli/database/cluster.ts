@@ -19,6 +19,12 @@ import type { NetworkAddress, ClusterFile } from '../../database/cluster-file.ts
 import { readClusterFile, writeClusterFile } from '../../database/cluster-file.ts';
 import { makeFolderDurably } from '../../database/files.ts';
 import { lockNodeFolder } from '../../database/folder.ts';
+import { sendRequest } from '../../database/http-request.ts';
+import {
+  describeDeletedNode,
+  listStartedNodes,
+  writeStartedNodes,
+} from '../../database/started-nodes.ts';
 import { tryLock } from '../../database/lock.ts';
 import { describeClusterAvailability } from '../../database/cluster-status.ts';
 import { ClusterProcesses } from '../../database/processes.ts';
@@ -70,6 +76,8 @@ interface Flags extends NodeFlags {
 }
 
 interface RunningCluster {
+  /** The cluster's folder. */
+  readonly data: string;
   readonly processes: ClusterProcesses;
   readonly client: Client;
   readonly canChangeMembers: boolean;
@@ -116,13 +124,18 @@ async function runCluster(flags: Flags): Promise<void> {
   const { cluster, members, canChangeMembers, nodeFile } = await prepareCluster(flags);
   const nodeCommand = buildNodeCommand(flags, nodeFile);
   const processes = new ClusterProcesses(cluster, nodeCommand, (line) => console.log(line));
-  const running = { processes, client: new Client(() => processes.urls()), canChangeMembers };
+  const client = new Client(() => processes.urls());
+  const running = { data: flags.data, processes, client, canChangeMembers };
 
   const shutDown = () => void processes.stop().then(() => process.exit());
   process.on('SIGINT', shutDown).on('SIGTERM', shutDown).on('SIGHUP', shutDown);
   process.stdout.once('error', shutDown);
 
-  for (const id of members) processes.start(id);
+  for (const id of members) {
+    const refusal = describeDeletedNode(flags.data, id);
+    if (refusal === undefined) processes.start(id);
+    else console.error(refusal);
+  }
   const leader = await processes.leader(firstLeaderTimeoutMs).catch(() => undefined);
   if (processes.urls().length === 0) throw new UsageError('None of the nodes could start.');
   startOrderServer(running, orderPortOf(flags.port));
@@ -214,6 +227,7 @@ async function openClusterFolder(
     makeFolderDurably(data);
     return openClusterFolder(flags);
   }
+  writeStartedNodes(data, isNew ? [] : listStartedNodes(data, cluster));
   if (isNew) writeClusterFile(file, cluster);
   return { cluster, members: memberIds };
 }
@@ -355,7 +369,7 @@ async function sendOrder(basePort: number, order: readonly string[]): Promise<vo
   // Several arguments are sent as JSON, which preserves the spaces in a key or a value. A single
   // argument is treated like a typed line.
   const body = order.length > 1 ? JSON.stringify(order) : order.join('');
-  const response = await fetch(address, { method: 'POST', body }).catch(() => {
+  const response = await sendRequest(address, { method: 'POST', body }).catch(() => {
     // `npm run cluster --` needs no `--` if no arguments follow.
     const startCommand = formatCommand('cluster').replace(/ --$/, '');
     throw new UsageError(
@@ -363,9 +377,8 @@ async function sendOrder(basePort: number, order: readonly string[]): Promise<vo
     );
   });
 
-  const message = Buffer.from(await response.arrayBuffer()).toString();
-  if (!response.ok) throw new UsageError(message);
-  console.log(message);
+  if (response.status !== 200) throw new UsageError(response.text);
+  console.log(response.text);
 }
 
 /** Splits a line at spaces, except in the value of `set`: `set x a  b` sets x to `a  b`. */
@@ -393,9 +406,14 @@ function assertNoExtraWords(verb: string, args: readonly string[]): void {
   );
 }
 
+function assertNotDeleted(data: string, id: string): void {
+  const refusal = describeDeletedNode(data, id);
+  if (refusal !== undefined) throw new Error(refusal);
+}
+
 /** `target` is a key for `set`, `get`, and `delete`, and otherwise the name of a node. */
 async function performOrder(
-  { processes, client, canChangeMembers }: RunningCluster,
+  { data, processes, client, canChangeMembers }: RunningCluster,
   args: readonly string[],
 ): Promise<string | void> {
   const [verb = '', target = '', ...rest] = args;
@@ -412,6 +430,7 @@ async function performOrder(
     case 'crash':
       return processes.crash(target);
     case 'start':
+      assertNotDeleted(data, target);
       processes.start(target);
       return processes.waitUntilResponding(target);
     case 'pause':
@@ -425,6 +444,8 @@ async function performOrder(
     case 'heal':
       return processes.heal();
     case 'add':
+      // An empty founder takes itself for a voter. Any other node waits to hear from the leader.
+      if (processes.cluster.voters.includes(target)) assertNotDeleted(data, target);
       return processes.add(target);
     case 'remove':
       return processes.remove(target);

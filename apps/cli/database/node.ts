@@ -7,6 +7,7 @@ import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { fixedMembersMessage } from '../../database/abilities.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
 import { startDatabaseNode } from '../../database/start.ts';
+import { addStartedNode } from '../../database/started-nodes.ts';
 import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import type { CustomNodeFlags } from './custom-node.ts';
 import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
@@ -68,4 +69,5 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
     warn: (text) => console.log(text),
     ...(flags.losesUnsynced && { losesUnsynced: true }),
   }).catch(exitWithError);
+  addStartedNode(flags.data, name);
 }

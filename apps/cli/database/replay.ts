@@ -10,6 +10,7 @@ import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { isAdapted } from '../../database/adapter.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
 import { unescapingReviver } from '../../database/commands.ts';
+import { measureJson } from '../../database/json-size.ts';
 import { buildDatabaseAtRevision, limitedDatabase } from '../../database/limits.ts';
 import type { StartRecord } from '../../database/record.ts';
 import { readRecords } from '../../database/read-records.ts';
@@ -22,9 +23,11 @@ import {
 import type { Fact, Violation } from '../../../lib/checks/property.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
 import { Run } from '../../../lib/cluster/run.ts';
+import type { Step } from '../../../lib/cluster/step.ts';
+import { changedFields } from '../../../lib/rules/step.ts';
 import { dropFiredRulesIfDifferent } from '../../../lib/grader/render/trace.ts';
 import type { NodeId, RaftNode } from '../../../lib/node/contract.ts';
-import { listFaultProperties, recordRun } from '../../../lib/chapter/scenario.ts';
+import { listFaultProperties, recordFreshRun } from '../../../lib/chapter/scenario.ts';
 import type { CustomNodeFlags } from './custom-node.ts';
 import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 import { resolveInProject } from '../common/project.ts';
@@ -35,6 +38,15 @@ import type { Trace } from '../../../lib/trace/trace.ts';
 
 /** All steps are checked, but a trace has only this many. */
 const maxTraceSteps = 1000;
+
+/** A step that changes a node's log or store holds a copy of it, so few steps can be very large. */
+const maxTraceMegabytes = 20;
+
+/** If the usual trace ends before the problem, a second one begins this many steps before it. */
+const shortLeadSteps = 10;
+
+/** Ends the recording of a trace whose next step would make it too large. */
+class TraceFull extends Error {}
 
 /** These properties execute the commands on a store without limits, and compare the results. */
 const unlimitedStoreProperties = [linearizability, machineFollowsLog, answersMatchFirstExecution];
@@ -62,7 +74,7 @@ export const command = createSubcommand(
   .option('--print', 'only print the result, without stepping through the run')
   .action(async (flags: Flags) => {
     const { rules } = await loadChosenNode(flags);
-    const { problem, gap, steps, trace } = replayRecords(flags.data, flags.from, rules);
+    const { problem, gap, steps, trace, sizeNotice } = replayRecords(flags.data, flags.from, rules);
     if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
 
     const extent = gap === undefined ? 'all' : 'the first';
@@ -71,6 +83,9 @@ export const command = createSubcommand(
     );
     if (gap !== undefined) console.log(`The replay stopped early because ${gap}.`);
     if (problem !== undefined) process.exitCode = 1;
+
+    if (sizeNotice !== undefined) console.log(sizeNotice);
+    if (!trace) return;
 
     const file = join(flags.data, 'run.trace.jsonl');
     writeTrace(trace, file);
@@ -92,18 +107,42 @@ export const command = createSubcommand(
  * - `gap` says why the replay had to end early, although nothing is known to be wrong.
  * - `steps` is the number of steps that were checked.
  * - `trace` begins at step `from` or shortly before it. By default, it begins at the start of the
- *   run, or shortly before the problem if there is one.
+ *   run, or shortly before the problem if there is one. It is undefined if not even one step fits.
+ * - `sizeNotice` says where the trace stops, if its size in bytes has cut it short.
  */
 export function replayRecords(data: string, from?: number, rules: RaftNode = limitedDatabase) {
   const context = prepareReplay(data, rules);
   const { problem, gap, violation, steps, quietSteps } = checkWholeRun(context);
 
+  const recordFrom = (wantedStart: number) => {
+    const startStep = quietSteps.findLast((step) => step <= wantedStart) ?? 0;
+    return recordTrace(context, startStep, problem, violation);
+  };
+
   // The replay stops at a problem, so start the trace half its maximum length before that point.
   const defaultStart = problem === undefined ? 0 : steps - maxTraceSteps / 2;
-  const wantedStart = from ?? defaultStart;
-  const startStep = quietSteps.findLast((step) => step <= wantedStart) ?? 0;
-  const trace = recordTrace(context, startStep, problem, violation);
-  return { problem, gap, steps, trace };
+  const usual = recordFrom(from ?? defaultStart);
+  const missesProblem = problem !== undefined && from === undefined && usual.isFull;
+  const recorded = missesProblem ? recordFrom(steps - shortLeadSteps) : usual;
+
+  const sizeNotice = recorded.isFull ? describeFullTrace(recorded) : undefined;
+  return { problem, gap, steps, trace: recorded.trace, sizeNotice };
+}
+
+/** The part of a run that a trace holds: the steps after `startStep`, up to `endStep`. */
+interface TracedPart {
+  readonly trace: Trace | undefined;
+  readonly startStep: number;
+  readonly endStep: number;
+  /** True if the next step would have made the trace too large. */
+  readonly isFull: boolean;
+}
+
+function describeFullTrace({ trace, startStep, endStep }: TracedPart): string {
+  const limit = `a trace is limited to ${maxTraceMegabytes} MB`;
+  return trace
+    ? `The trace has only steps ${startStep + 1} to ${endStep}, because ${limit}. To see another part of the run, use \`--from\`.`
+    : `No trace was written, because ${limit}, and the nodes hold too much data after step ${startStep}. To see an earlier part of the run, use \`--from\`.`;
 }
 
 /** Reads the records, and builds the node and the options for simulating them. */
@@ -177,7 +216,7 @@ function recordTrace(
   startStep: number,
   problem: string | undefined,
   violation: Violation | undefined,
-): Trace {
+): TracedPart {
   const skippedRun = new Run(node, runOptions);
   const replay = createReplay(skippedRun);
   replay.play(startStep);
@@ -197,12 +236,54 @@ function recordTrace(
   // A trace names the rules that fired in each step. A custom node may have different rules under
   // the reference's names, so those names are dropped where they would mislead.
   const tracedNode = isCustomNode ? dropFiredRulesIfDifferent(node, databaseChapter.node) : node;
-  const { trace } = recordRun(about, tracedNode, { ...runOptions, start }, (tracedRun) => {
-    for (const id of downNodes) tracedRun.crash(id);
-    replay.continueIn(tracedRun).play(maxTraceSteps);
-  });
-  if (!violation) return trace;
+  const options = { ...runOptions, start };
+  const run = new Run(tracedNode, options);
 
+  const noTrace = { trace: undefined, startStep, endStep: startStep, isFull: true };
+  const maxBytes = maxTraceMegabytes * 1_000_000;
+  const headerBytes = measureJson([about, start, violation], maxBytes) + otherFieldsBytes;
+  if (headerBytes > maxBytes) return noTrace;
+
+  // This listener comes before the trace's own, so a step that doesn't fit is never copied.
+  run.listen(createSizeGuard(maxBytes - headerBytes));
+  let isFull = false;
+  const trace = recordFreshRun(about, run, options, () => {
+    try {
+      for (const id of downNodes) run.crash(id);
+      replay.continueIn(run).play(maxTraceSteps);
+    } catch (error) {
+      if (!(error instanceof TraceFull)) throw error;
+      isFull = true;
+    }
+  });
+
+  const endStep = startStep + trace.steps.length - downNodes.length;
+  if (isFull && endStep <= startStep) return noTrace;
+
+  const markedTrace = violation ? markViolation(trace, violation, startStep, downNodes) : trace;
+  return { trace: markedTrace, startStep, endStep, isFull };
+}
+
+/** A generous allowance for the short fields in a line of a trace, such as numbers and IDs. */
+const otherFieldsBytes = 1000;
+
+/** Returns a listener that throws TraceFull once the steps take more than `maxBytes` in a trace. */
+function createSizeGuard(maxBytes: number): (step: Step) => void {
+  let freeBytes = maxBytes;
+  return ({ act, event, fired, effects, before, after }) => {
+    const changed = before && after && changedFields(before, after);
+    freeBytes -= measureJson([act, event, fired, effects, changed], freeBytes) + otherFieldsBytes;
+    if (freeBytes < 0) throw new TraceFull();
+  };
+}
+
+/** Adds the violation to the header of the trace, if the trace reaches it. */
+function markViolation(
+  trace: Trace,
+  violation: Violation,
+  startStep: number,
+  downNodes: readonly NodeId[],
+): Trace {
   // The trace counts its steps anew, and begins with one crash for each node that was down. A fact
   // from before the trace gets step 0.
   const renumber = ({ step, says }: Fact) => ({

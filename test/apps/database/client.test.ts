@@ -4,6 +4,7 @@
 
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import { text as readText } from 'node:stream/consumers';
 import test from 'tape';
 import { Client, OutcomeUnknown } from '../../../apps/database/client.ts';
 import { longTest } from '../../tiers.ts';
@@ -97,4 +98,23 @@ test('a refusal is final if each earlier attempt was refused or reached no node'
   const error = await client.set('x', '1').catch((thrown) => thrown);
 
   t.equal(error.message, 'Too long.');
+});
+
+test('the client follows a redirect to the leader with the same method and body', async (t) => {
+  const leader = createServer(async (request, response) => {
+    const isRegistration = request.method === 'POST';
+    if (!isRegistration) t.deepEqual([request.method, await readText(request)], ['PUT', 'é']);
+    response.writeHead(200, { Connection: 'close' }).end('one');
+  });
+  const follower = createServer(({ url }, response) => {
+    const location = `http://127.0.0.1:${leader.address().port}${url}`;
+    response.writeHead(307, { Location: location, Connection: 'close' }).end();
+  });
+  for (const server of [leader, follower]) {
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    t.teardown(() => server.close());
+  }
+  t.plan(1);
+
+  await new Client([`http://127.0.0.1:${follower.address().port}/`]).set('x', 'é');
 });

@@ -43,6 +43,9 @@ test('a cluster.json with a field of the wrong type is refused, and the field is
     { change: withNodeA({ peers }), error: /node A must have "clients"/ },
     { change: withNodeA({ clients }), error: /node A must have "clients" and "peers"/ },
     { change: withNodeA({ clients: { ...clients, host: 1 }, peers }), error: /with a "host"/ },
+    // Without a host, a node would listen on every network interface.
+    { change: withNodeA({ clients: { port: 8001 }, peers }), error: /with a "host"/ },
+    { change: withNodeA({ clients, peers: { ...peers, host: '' } }), error: /with a "host"/ },
     { change: withNodeA({ clients, peers: { host: 'localhost' } }), error: /and a "port"/ },
     { change: withNodeA({ clients, peers: { ...peers, port: 99_999 } }), error: /1 to 65535/ },
   ];
@@ -55,10 +58,10 @@ test('a cluster.json with a field of the wrong type is refused, and the field is
   t.end();
 });
 
-test('a port in quotes or without a host is accepted, because Node.js can listen on it', (t) => {
+test('a port in quotes is accepted, because Node.js can listen on it', (t) => {
   const path = join(createEmptyFolder(t), 'cluster.json');
   const cluster = createClusterConfig(1, 8000);
-  cluster.nodes.A.clients = { port: '8001' };
+  cluster.nodes.A.clients = { host: 'localhost', port: '8001' };
   fs.writeFileSync(path, JSON.stringify(cluster));
 
   t.deepEqual(readClusterFile(path), cluster);

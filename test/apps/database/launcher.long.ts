@@ -9,6 +9,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
 import test from 'tape';
 import { packageRoot } from '../../../lib/files/root.ts';
+import { createEmptyFolder } from './folders.ts';
 import { startInteractiveCli } from './terminal.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
@@ -128,4 +129,37 @@ test('if the file for --node is missing, the launcher says so once, and exits', 
   const outcome = await launch(t, '--data', join(folder, 'own'), '--node', 'nosuch.ts').ended;
 
   t.deepEqual(outcome, { code: 2, output: 'The file nosuch.ts does not exist.\n' });
+});
+
+// "Node A has run before, but its files …/A/disk.log and …/A.receipt are gone. …"
+const deletedNodeA = /Node A has run before, but its files .* are gone/;
+
+function deleteNodeA(data: string) {
+  rmSync(join(data, 'A'), { recursive: true });
+  rmSync(join(data, 'A.receipt'));
+}
+
+test('a founder whose files were all deleted is not started, by a command or a relaunch', async (t) => {
+  const data = createEmptyFolder(t);
+  const first = launch(t, '--data', data, '--nodes', '1');
+  await first.type('set x 1\ncrash A\n', twoOks);
+
+  deleteNodeA(data);
+
+  // "Node A has run before, …" is the answer, or else "OK".
+  for (const order of ['start A\n', 'add A\n']) await first.type(order, /are gone|OK/);
+  await first.stop();
+  const { output } = await first.ended;
+  t.equal(output.split(deletedNodeA).length - 1, 2, 'both commands are refused');
+  t.notOk(existsSync(join(data, 'A')), 'A has no new folder');
+
+  await assertRefused(t, launch(t, '--data', data), deletedNodeA);
+});
+
+test('a cluster works on ports that `fetch` blocks', async (t) => {
+  // Node A gets the blocked port 6665.
+  const onBlockedPort = ['cluster', '--port', '6664'];
+  const cluster = startCli(t, ...onBlockedPort, '--nodes', '1', '--data', createEmptyFolder(t));
+
+  await cluster.type('set x 1\nget x\n', /^1$|Still waiting.*No node is responding/m);
 });

@@ -8,7 +8,9 @@ import test from 'tape';
 import { clients } from '../../../chapters/09-clients/clients.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { withCluster } from './clusters.ts';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
+import { formatTrace } from '../../../lib/trace/format.ts';
+import { port, prepareProcesses, withCluster, withProcesses } from './clusters.ts';
 import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
 
 const nodes = ['A', 'B', 'C'];
@@ -86,3 +88,24 @@ test(
     t.match(withWrongRules.problem ?? '', /After step/, 'other rules are noticed');
   },
 );
+
+test('with large values, every step is checked, and the trace stops at 20 MB', slow, async (t) => {
+  const data = createEmptyFolder(t);
+  // Each space is stored as %20, so the store grows to almost 12 MB. A snapshot doubles that.
+  await withProcesses(prepareProcesses(createClusterConfig(1, port), data), async (_, client) => {
+    for (let key = 0; key < 60; key++) await client.set(`k${key}`, ' '.repeat(64_000));
+  });
+
+  const { problem, gap, steps, trace, sizeNotice } = replayRecords(data);
+
+  t.deepEqual([problem, gap], [undefined, undefined]);
+  const traceBytes = Buffer.byteLength(formatTrace(trace, 'trace'));
+  t.ok(traceBytes > 10_000_000 && traceBytes <= 20_000_000, `the trace has ${traceBytes} bytes`);
+  // "The trace has only steps 1 to 14, because a trace is limited to 20 MB. …"
+  t.match(sizeNotice, new RegExp(`only steps 1 to ${trace.steps.length},`));
+
+  const lastPart = replayRecords(data, steps - 1);
+
+  t.equal(lastPart.trace, undefined, 'at the end, the state alone is too large');
+  t.match(lastPart.sizeNotice, /^No trace was written/);
+});
