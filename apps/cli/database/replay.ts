@@ -10,6 +10,7 @@ import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { isAdapted } from '../../database/adapter.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
 import { unescapingReviver } from '../../database/commands.ts';
+import { withHashedClaims } from '../../database/hashed-claims.ts';
 import { measureJson } from '../../database/json-size.ts';
 import { buildDatabaseAtRevision, limitedDatabase } from '../../database/limits.ts';
 import type { StartRecord } from '../../database/record.ts';
@@ -181,7 +182,8 @@ function prepareReplay(data: string, rules: RaftNode) {
  */
 function checkWholeRun(context: ReplayContext) {
   const { node, nodes, runOptions, createReplay } = context;
-  const run = new Run(node, { ...runOptions, properties: chooseProperties(context) });
+  const properties = chooseProperties(context).map(withHashedClaims);
+  const run = new Run(node, { ...runOptions, properties });
   const quietSteps = [0];
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) quietSteps.push(run.steps);

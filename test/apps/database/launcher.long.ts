@@ -161,5 +161,5 @@ test('a cluster works on ports that `fetch` blocks', async (t) => {
   const onBlockedPort = ['cluster', '--port', '6664'];
   const cluster = startCli(t, ...onBlockedPort, '--nodes', '1', '--data', createEmptyFolder(t));
 
-  await cluster.type('set x 1\nget x\n', /^1$|Still waiting.*No node is responding/m);
+  await cluster.type('set x 1\nget x\n', /^1$/m);
 });

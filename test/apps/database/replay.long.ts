@@ -2,6 +2,7 @@
 // simulator. It reports a `problem` if the cluster did something that the rules would not do, and a
 // `gap` if the records can't be followed any further, which is nobody's fault.
 
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
@@ -89,7 +90,7 @@ test(
   },
 );
 
-test('with large values, every step is checked, and the trace stops at 20 MB', slow, async (t) => {
+test('with large values, every step is checked, and the trace stops at 20 MB', async (t) => {
   const data = createEmptyFolder(t);
   // Each space is stored as %20, so the store grows to almost 12 MB. A snapshot doubles that.
   await withProcesses(prepareProcesses(createClusterConfig(1, port), data), async (_, client) => {
@@ -108,4 +109,10 @@ test('with large values, every step is checked, and the trace stops at 20 MB', s
 
   t.equal(lastPart.trace, undefined, 'at the end, the state alone is too large');
   t.match(lastPart.sizeNotice, /^No trace was written/);
+
+  // Copies of the store after each write would take 700 MB.
+  const command = [join(packageRoot, 'bin/raft-notebook.js'), 'replay', '--data', data, '--print'];
+  const { status } = spawnSync(process.execPath, ['--max-old-space-size=400', ...command]);
+
+  t.equal(status, 0, 'the command gets by with 400 MB of memory');
 });
