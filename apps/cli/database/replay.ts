@@ -33,6 +33,7 @@ import type { CustomNodeFlags } from './custom-node.ts';
 import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 import { resolveInProject } from '../common/project.ts';
 import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
+import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
 import { openTrace } from '../../../lib/stepper/open.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
@@ -74,6 +75,9 @@ export const command = createSubcommand(
   .addOption(execOption())
   .option('--print', 'only print the result, without stepping through the run')
   .action(async (flags: Flags) => {
+    const file = join(flags.data, 'run.trace.jsonl');
+    assertReplaceable(file, 'trace');
+
     const { rules } = await loadChosenNode(flags);
     const { problem, gap, steps, trace, sizeNotice } = replayRecords(flags.data, flags.from, rules);
     if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
@@ -88,7 +92,6 @@ export const command = createSubcommand(
     if (sizeNotice !== undefined) console.log(sizeNotice);
     if (!trace) return;
 
-    const file = join(flags.data, 'run.trace.jsonl');
     writeTrace(trace, file);
     console.log(`To view the run in your browser, open the file ${file} in the notebook.`);
 

@@ -116,3 +116,17 @@ test('with large values, every step is checked, and the trace stops at 20 MB', a
 
   t.equal(status, 0, 'the command gets by with 400 MB of memory');
 });
+
+test('the command replaces an earlier trace, but no other file', async (t) => {
+  const data = copyReleasedFolder(t);
+  const file = join(data, 'run.trace.jsonl');
+  const command = [join(packageRoot, 'bin/raft-notebook.js'), 'replay', '--data', data, '--print'];
+  const replay = () => spawnSync(process.execPath, command).status;
+
+  t.deepEqual([replay(), replay()], [0, 0]);
+
+  fs.writeFileSync(file, 'My notes');
+
+  t.equal(replay(), 2);
+  t.equal(fs.readFileSync(file, 'utf8'), 'My notes');
+});
