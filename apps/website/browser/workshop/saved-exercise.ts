@@ -55,7 +55,9 @@ export class SavedExercise {
         show(merged);
       } else {
         this.ownText = undefined;
-        show(stored);
+        // The storage may be ahead of this news. If a key were typed into that newer text, the
+        // edits that have yet to be reported would be merged into it a second time.
+        show(after);
       }
     });
   }

@@ -102,6 +102,32 @@ visit(
 );
 
 visit(
+  "a key that a tab handles while it catches up doesn't repeat the other tab's letters",
+  inOwnTabs,
+  async (t, _, page, { address }) => {
+    const [first, second] = [await openTab(page, address), await openTab(page, address)];
+    await replaceEditorText(first, '// A\n// B');
+    await waitForCode(second, '// B');
+    await second.locator('.cm-content').press('ControlOrMeta+Home');
+    // Enter comes after the third storage event. By then, the storage already has the whole line.
+    await second.evaluate(`{
+      window.events = 0;
+      addEventListener('storage', () => {
+        if (++events !== 3) return;
+        document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));
+      });
+    }`);
+    const release = await keepBusy(second);
+
+    await first.keyboard.type(line);
+    await release();
+
+    await second.waitForFunction(`events >= ${line.length}`);
+    t.equal(await readSavedText(second), `\n// A\n// B${line}`);
+  },
+);
+
+visit(
   "code that could not be saved is not replaced by another tab's",
   inOwnTabs,
   async (t, _, page, { address }) => {
