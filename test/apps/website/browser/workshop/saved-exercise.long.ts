@@ -34,6 +34,15 @@ async function openTab(page: Page, address: string): Promise<Page> {
   return tab;
 }
 
+/** The first tab's cursor is at the end of the text, and the second tab's at the start. */
+async function openTabsOnTwoLines(page: Page, address: string): Promise<Page[]> {
+  const [first, second] = [await openTab(page, address), await openTab(page, address)];
+  await replaceEditorText(first, '// A\n// B');
+  await waitForCode(second, '// B');
+  await second.locator('.cm-content').press('ControlOrMeta+Home');
+  return [first, second];
+}
+
 /** Blocks the tab with a synchronous request. The returned function lets it run `afterward`. */
 async function keepBusy(tab: Page, afterward = ''): Promise<() => Promise<void>> {
   let onRequest;
@@ -82,10 +91,7 @@ visit(
   "a key that a busy tab handles before it has heard of the other tab's line keeps that line",
   inOwnTabs,
   async (t, _, page, { address }) => {
-    const [first, second] = [await openTab(page, address), await openTab(page, address)];
-    await replaceEditorText(first, '// A\n// B');
-    await waitForCode(second, '// B');
-    await second.locator('.cm-content').press('ControlOrMeta+Home');
+    const [first, second] = await openTabsOnTwoLines(page, address);
     // Enter is sent from the blocked script, so that it is sure to come before any storage event.
     const release = await keepBusy(
       second,
@@ -105,10 +111,7 @@ visit(
   "a key that a tab handles while it catches up doesn't repeat the other tab's letters",
   inOwnTabs,
   async (t, _, page, { address }) => {
-    const [first, second] = [await openTab(page, address), await openTab(page, address)];
-    await replaceEditorText(first, '// A\n// B');
-    await waitForCode(second, '// B');
-    await second.locator('.cm-content').press('ControlOrMeta+Home');
+    const [first, second] = await openTabsOnTwoLines(page, address);
     // Enter comes after the third storage event. By then, the storage already has the whole line.
     await second.evaluate(`{
       window.events = 0;
