@@ -10,8 +10,6 @@ import {
   listGradedFiles,
   redactHiddenTests,
   computeScore,
-  hasPartialCredit,
-  partialCreditRemark,
 } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
@@ -75,7 +73,6 @@ function toInstructorTest(test: TestResult) {
 
 function toGradescopeTest(test: TestResult, positionInChapter: number) {
   const chapter = tryParseChapterNumber(test.chapter);
-  const paragraphs = [explainTest(test), hasPartialCredit(test) ? partialCreditRemark : ''];
   return {
     score: test.points,
     max_score: test.maxPoints,
@@ -83,7 +80,7 @@ function toGradescopeTest(test: TestResult, positionInChapter: number) {
     name: sanitizeLine(test.name),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${positionInChapter + 1}` }),
-    output: paragraphs.filter((paragraph) => paragraph !== '').join('\n\n'),
+    output: explainTest(test),
     output_format: 'text',
     visibility: test.visibility ?? 'visible',
   };

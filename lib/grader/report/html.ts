@@ -21,7 +21,6 @@ import {
   sanitizeLines,
 } from './sanitize.ts';
 import { formatChapterName } from './manifest.ts';
-import { splitOffPartialCredit } from './partial-credit.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
@@ -86,10 +85,8 @@ function renderResults(report: Report, hasOneChapter: boolean): string[] {
 const hasFailure = (tests: readonly TestResult[]) =>
   tests.some(({ status }) => status === 'failed');
 
-function renderChapter(chapterTests: readonly TestResult[]): string[] {
-  const { credit, tests } = splitOffPartialCredit(chapterTests);
+function renderChapter(tests: readonly TestResult[]): string[] {
   return [
-    ...credit.map((sentence) => `<p>${escapeXml(sentence)}</p>`),
     ...groupFailuresByReason(tests).flatMap(renderFailureGroup),
     ...tests.filter(isPassed).flatMap(renderPassedTest),
   ];

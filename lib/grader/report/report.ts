@@ -32,6 +32,11 @@ export interface TestResult {
   /** The display name: `Voting: one vote a term`. */
   readonly name: string;
   readonly chapter: string;
+  /**
+   * The heading under which a report lists the test: `attacks` for the test of an attack, and
+   * `safety` for the safety test and the tests that need it. Any other test stands by itself.
+   */
+  readonly section?: 'attacks' | 'safety';
   readonly status: TestStatus;
   readonly points: number;
   readonly maxPoints: number;
@@ -129,18 +134,6 @@ export interface Report {
 }
 
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
-
-/**
- * Whether a test's points come from its `share`, and so differ from what its status suggests. A
- * failed test that earns nothing needs no such explanation.
- */
-export function hasPartialCredit({ share, status, points, maxPoints }: TestResult): boolean {
-  if (share === undefined) return false;
-  return points !== (status === 'passed' ? maxPoints : 0);
-}
-
-/** For a format in which the test's name and points have no room for a label. */
-export const partialCreditRemark = "This test's points are partial credit.";
 
 export const timeLimitNote =
   'The node timed out, even when nothing else was being graded. This result depends on the speed of the machine, so the score might be different on another machine.';
@@ -247,8 +240,8 @@ export function redactHiddenTests(report: Report): Report {
     if (test.visibility === undefined) return test;
 
     hiddenCount++;
-    const { chapter, status, points, maxPoints, share } = test;
-    const score = { status, points, maxPoints, ...(share !== undefined && { share }) };
+    const { chapter, status, points, maxPoints } = test;
+    const score = { status, points, maxPoints };
     const id = `${chapter}/hidden-${hiddenCount}`;
     const name = `Hidden test ${hiddenCount}`;
     const verdict =

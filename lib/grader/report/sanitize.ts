@@ -4,7 +4,6 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import type { TestResult } from './report.ts';
-import { hasPartialCredit } from './report.ts';
 
 /** Like `sanitizeLines`, but collapses all whitespace, so that the result is one line. */
 export const sanitizeLine = (text: string, limit = 300): string =>
@@ -50,15 +49,9 @@ export function explainTest(test: TestResult, limit?: number): string {
     .join('\n\n');
 }
 
-/** For example, `(2 of 2)` or `(1.5 of 2, partial credit)`. */
-export function formatTestPoints(test: TestResult): string {
-  const label = hasPartialCredit(test) ? ', partial credit' : '';
-  return `(${test.points} of ${test.maxPoints}${label})`;
-}
-
 /** A test's label in a list: `Voting: one vote a term (2 of 2)`. */
 export const formatNameWithPoints = (test: TestResult): string =>
-  `${sanitizeLine(test.name)} ${formatTestPoints(test)}`;
+  `${sanitizeLine(test.name)} (${test.points} of ${test.maxPoints})`;
 
 export const formatTestNotes = ({ notes = [] }: TestResult): string[] =>
   notes.map((note) => `Note: ${sanitizeLine(note, 1000)}`);

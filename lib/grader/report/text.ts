@@ -6,7 +6,6 @@ import type { TerminalStyle } from '../../terminal/text.ts';
 import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
 import type { Report, TestStatus, TestResult } from './report.ts';
 import {
-  hasPartialCredit,
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
@@ -16,11 +15,10 @@ import {
 import {
   explainTest,
   formatTestNotes,
-  formatTestPoints,
+  formatNameWithPoints,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { splitOffPartialCredit } from './partial-credit.ts';
 
 const maxColumns = 80;
 
@@ -128,15 +126,11 @@ function formatNeverRan(line: string): string[] {
   return rows.map((row, position) => `${position === 0 ? mark : ' '} ${row}`);
 }
 
-function formatTestList(chapterTests: readonly TestResult[], seenTexts: Set<string>): string[] {
-  const { credit, tests } = splitOffPartialCredit(chapterTests);
-  return [
-    ...credit.flatMap((sentence) => wrapInMargin(sentence, '  ')),
-    ...tests.flatMap((test) => [
-      ...formatListEntry(test, seenTexts),
-      ...formatTestNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
-    ]),
-  ];
+function formatTestList(tests: readonly TestResult[], seenTexts: Set<string>): string[] {
+  return tests.flatMap((test) => [
+    ...formatListEntry(test, seenTexts),
+    ...formatTestNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
+  ]);
 }
 
 /**
@@ -145,7 +139,8 @@ function formatTestList(chapterTests: readonly TestResult[], seenTexts: Set<stri
  */
 function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   const { status, verdict, details } = test;
-  const lines = formatNameAndPoints(test);
+  const { mark, style } = marks[status];
+  const lines = [`  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`];
   if (status === 'missing') return [`${lines.join(' ')}: ${sanitizeLine(verdict)}`];
   if (status === 'passed' && !details) return lines;
 
@@ -155,17 +150,6 @@ function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
 
   const safeText = status === 'passed' ? sanitizeLine(text, 1000) : sanitizeLine(text);
   return [...lines, ...wrapInMargin(safeText, '    │ ')];
-}
-
-/** Returns one line, or two if the label for partial credit doesn't fit after the name. */
-function formatNameAndPoints(test: TestResult): string[] {
-  const { mark, style } = marks[test.status];
-  const name = `  ${applyStyle(style, mark)} ${sanitizeLine(test.name)}`;
-  const points = formatTestPoints(test);
-
-  const line = `${name} ${points}`;
-  const needsTwoLines = hasPartialCredit(test) && displayWidthOf(line) > maxColumns;
-  return needsTwoLines ? [name, `    ${points}`] : [line];
 }
 
 /** Formats one failure in full: its name, its explanation, and the commands that open its run. */
