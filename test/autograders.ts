@@ -112,7 +112,7 @@ function checkGradescope(t: Test, { home, sh }: Platform): number {
   sh(home, runAutograder);
 
   const { score } = readJson(home, 'results/results.json');
-  t.ok(score > 0 && score < maxPoints, 'Gradescope gets partial points');
+  t.ok(score > 0 && score < maxPoints, 'Gradescope gets some of the points');
   return score;
 }
 
@@ -126,8 +126,8 @@ function checkClassroom50(t: Test, platform: Platform, gradescopeScore: number):
 
   t.deepEqual(
     [fromBundle.score, fromBundle['max-score'], fromBundle.owner],
-    [Math.round(gradescopeScore), maxPoints, fromClassroom50.OWNER],
-    'Classroom 50 gets the rounded score, the maximum, and the owner',
+    [Math.floor(gradescopeScore), maxPoints, fromClassroom50.OWNER],
+    'Classroom 50 gets the score rounded down, the maximum, and the owner',
   );
   // The feedback names the field that the node forgets to set, and later gives the total.
   t.match(fromBundle.feedback, /votedFor[^]* of 35 points/);

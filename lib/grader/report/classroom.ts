@@ -3,7 +3,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, computeScore } from './report.ts';
-import { explainTest, sanitizeLine } from './sanitize.ts';
+import { explainTest, formatNameWithPoints, sanitizeLine } from './sanitize.ts';
 
 /**
  * The reporter gets the result in base64, in an environment variable, which Linux limits to
@@ -34,14 +34,16 @@ function overallStatusOf({ error, tests }: Report): string {
 
 function formatJson(report: Report, detailsLimit: number): string {
   const { error, tests } = report;
+  const scores = listScores(tests);
   const result = {
     version: 1,
     status: overallStatusOf(report),
     max_score: computeScore(tests).maxPoints,
     // An error that kept the submission from running has no field here, so every test shows it.
-    tests: tests.map((test) =>
-      toClassroomTest(error === undefined ? test : { ...test, details: error }, detailsLimit),
-    ),
+    tests: tests.map((test, position) => ({
+      ...toClassroomTest(error === undefined ? test : { ...test, details: error }, detailsLimit),
+      score: scores[position],
+    })),
   };
 
   // Some readers decode base64 with atob, which knows bytes and not UTF-8.
@@ -53,13 +55,25 @@ function formatJson(report: Report, detailsLimit: number): string {
   return `${ascii}\n`;
 }
 
+/**
+ * The reporter adds up the scores in floating point, where 6 × 0.36 + 0.84 is a little less than 3.
+ * So the last test that earns points gets what the others leave of the exact total.
+ */
+function listScores(tests: readonly TestResult[]): number[] {
+  const scores = tests.map(({ points }) => points);
+  const last = scores.findLastIndex((score) => score > 0);
+  if (last === -1) return scores;
+
+  const sumOfOthers = scores.slice(0, last).reduce((total, score) => total + score, 0);
+  return scores.with(last, computeScore(tests).points - sumOfOthers);
+}
+
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const toClassroomTest = (test: TestResult, detailsLimit: number) => ({
   // The name is the only text that the reporter prints for every test.
-  name: sanitizeLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
+  name: formatNameWithPoints(test) + (test.wasTooSlow ? ' (the clock decided)' : ''),
   status: statuses[test.status],
-  score: test.points,
   message: sanitizeLine(test.verdict, detailsLimit === noDetails ? 60 : 300),
   // test_code is the only explanation that the reporter prints for a failed test.
   test_code:

@@ -2,7 +2,7 @@
 // https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
 
 import type { Report, TestResult } from './report.ts';
-import { isPassed, computeScore } from './report.ts';
+import { isPassed, computeScore, formatScore } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The gradebook keeps the text of every test of every submission in one file. */
@@ -26,31 +26,42 @@ export function formatClassroom50Report({ error, tests }: Report, env = process.
     review: env.REVIEW_URL,
     // Classroom 50's runner replaces datetime with the time of the commit.
     datetime: new Date().toISOString().replace(/\.\d+/, ''),
-    ...roundScore(tests),
+    ...roundTotal(tests),
     tests: [...placeholders, ...tests.map(toClassroom50Test)],
   };
   return JSON.stringify(result, null, 2) + '\n';
 }
 
 /**
- * Classroom 50 rejects fractional points. The exact sum is rounded once, so that the rounding
- * errors of many tests don't add up in the total.
+ * Classroom 50 rejects fractional points. The exact sum is rounded down once, so that quarter
+ * points still add up: 14.75 of 15 is 14 of 15. A course's maximum may be fractional, too. It goes
+ * to the nearest whole number, and full marks go with it: 7.5 of 7.5 is 8 of 8.
  */
-function roundScore(tests: readonly TestResult[]) {
+function roundTotal(tests: readonly TestResult[]) {
   const { points, maxPoints } = computeScore(tests);
-  return { score: Math.round(points), 'max-score': Math.round(maxPoints) };
+  const wholeMaximum = Math.round(maxPoints);
+  const score = points === maxPoints ? wholeMaximum : Math.floor(points);
+  return { score, 'max-score': wholeMaximum };
 }
 
 const buildPlaceholderTest = (error = 'No test ran.') => ({
   'test-name': 'The submission can be graded',
   passed: false,
-  ...roundScore([]),
+  ...roundTotal([]),
   output: sanitizeLines(error, maxCharactersInDetails),
 });
 
-const toClassroom50Test = (test: TestResult) => ({
-  'test-name': sanitizeLine(test.name) || 'A test without a name',
-  passed: isPassed(test),
-  ...roundScore([test]),
-  output: explainTest(test, maxCharactersInDetails),
-});
+function toClassroom50Test(test: TestResult) {
+  const { points, maxPoints } = test;
+  // A test that is worth a quarter point shows as 0 of 0, so its text has the exact points.
+  const exactPoints = Number.isInteger(maxPoints)
+    ? []
+    : [`Before rounding: ${formatScore([test])}.`];
+  return {
+    'test-name': sanitizeLine(test.name) || 'A test without a name',
+    passed: isPassed(test),
+    score: Math.floor(points),
+    'max-score': Math.floor(maxPoints),
+    output: [explainTest(test, maxCharactersInDetails), ...exactPoints].join('\n\n'),
+  };
+}

@@ -4,6 +4,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import {
+  findMainFailureInReport,
   groupTestsByChapter,
   tryParseChapterNumber,
   isPassed,
@@ -12,6 +13,7 @@ import {
   computeScore,
 } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
+import { splitIntoSections } from './sections.ts';
 
 export function formatGradescopeReport(report: Report): string {
   const { tests } = report;
@@ -22,7 +24,7 @@ export function formatGradescopeReport(report: Report): string {
     // Gradescope requires a total score if there are no tests.
     score: computeScore(tests).points,
     execution_time: Math.round(milliseconds) / 1000,
-    ...(summary === undefined ? {} : { output: sanitizeLines(summary) }),
+    ...(summary !== '' && { output: sanitizeLines(summary) }),
     output_format: 'text',
     visibility: 'visible',
     // Only instructors see what a submission prints.
@@ -33,9 +35,36 @@ export function formatGradescopeReport(report: Report): string {
   return JSON.stringify(results, null, 2) + '\n';
 }
 
-function summarize(report: Report): string | undefined {
+/**
+ * Gradescope's list of tests has no headings, so the text above it has their totals, and names the
+ * failure to look at first. Students always see this text, so it leaves out the hidden tests.
+ */
+function summarize(report: Report): string {
   if (report.error !== undefined) return report.error;
-  if (report.seed === undefined) return undefined;
+
+  const visible = { ...report, tests: report.tests.filter(({ visibility }) => !visibility) };
+  const main = findMainFailureInReport(visible);
+  const paragraphs = [
+    main
+      ? `Start with this failure: ${sanitizeLine(main.name)}\n${sanitizeLine(main.verdict)}`
+      : '',
+    listSectionTotals(visible).join('\n'),
+    describeGrading(report),
+  ];
+  return paragraphs.filter((paragraph) => paragraph !== '').join('\n\n');
+}
+
+function listSectionTotals(report: Report): string[] {
+  const chapters = [...groupTestsByChapter(report)];
+  return chapters.flatMap(([chapter, tests]) => {
+    const prefix = chapters.length > 1 ? `${sanitizeLine(chapter)}: ` : '';
+    const headings = splitIntoSections(tests).flatMap(({ heading }) => heading ?? []);
+    return headings.map((heading) => prefix + heading);
+  });
+}
+
+function describeGrading(report: Report): string {
+  if (report.seed === undefined) return '';
 
   const files = listGradedFiles(report);
   const graded = files.length > 0 ? `Graded ${files.join(', ')}` : 'Graded';

@@ -1,6 +1,6 @@
 // Writes a report as one self-contained HTML page: every test that ran, what is wrong, and a
-// picture of the run that shows it. Each chapter starts with its main failure, which is the one
-// that the student should look at first.
+// picture of the run that shows it. A chapter's list of tests is followed by its main failure, the
+// one that the student should look at first. Other failures open in the list, on a click.
 
 import { escapeXml } from '../../presentation/diagram/markup.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';
@@ -21,10 +21,16 @@ import {
   sanitizeLines,
 } from './sanitize.ts';
 import { formatChapterName } from './manifest.ts';
+import { splitIntoSections } from './sections.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
-h3 + h3 { margin-top: -1em }
+h3 { margin-bottom: 0.5rem }
+ul { list-style: none; margin-top: 0; padding: 0 }
+li > p, li > details { margin: 0 0 0.5rem 1.25rem; color: #555 }
+summary { cursor: pointer }
+.passed { color: #1a7f37 }
+.failed { color: #cf222e }
 figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
@@ -85,47 +91,59 @@ function renderResults(report: Report, hasOneChapter: boolean): string[] {
 const hasFailure = (tests: readonly TestResult[]) =>
   tests.some(({ status }) => status === 'failed');
 
-function renderChapter(tests: readonly TestResult[]): string[] {
-  return [
-    ...groupFailuresByReason(tests).flatMap(renderFailureGroup),
-    ...tests.filter(isPassed).flatMap(renderPassedTest),
-  ];
+function renderChapter(chapterTests: readonly TestResult[]): string[] {
+  const sections = splitIntoSections(chapterTests);
+  const main = findMainFailure(chapterTests);
+  const explained = selectFailuresToExplain(
+    sections.flatMap(({ tests }) => tests),
+    main,
+  );
+
+  const renderEntry = (test: TestResult): string[] => {
+    if (test === main) {
+      return [`<li>${renderLabel(test)}<p><a href="#${anchorOf(test)}">See why</a></p></li>`];
+    }
+
+    // A note that only repeats the main failure's verdict is dropped.
+    const notes = test.notes?.filter((note) => note !== main?.verdict) ?? [];
+    const remarks = isPassed(test) || explained.has(test) ? renderRemarks(test) : [];
+    return [`<li>${renderLabel(test)}`, ...remarks, ...renderNotes({ ...test, notes }), '</li>'];
+  };
+
+  const list = sections.flatMap(({ heading, tests }) => [
+    ...(heading === undefined ? [] : [`<h3>${heading}</h3>`]),
+    '<ul>',
+    ...tests.flatMap(renderEntry),
+    '</ul>',
+  ]);
+  return main ? [...list, ...renderMainFailure(main)] : list;
 }
 
-/** Tests that fail for one reason, and share the explanation of the first. */
-type FailureGroup = [TestResult, ...TestResult[]];
+/** Apart from the main failure, returns the first test that fails for each reason. */
+function selectFailuresToExplain(
+  tests: readonly TestResult[],
+  main: TestResult | undefined,
+): ReadonlySet<TestResult> {
+  const seenReasons = new Set(main ? [formatReason(main)] : []);
+  const selected = new Set<TestResult>();
+  for (const test of tests) {
+    if (isPassed(test) || seenReasons.has(formatReason(test))) continue;
+    if (main && repeatsMainFailure(test, main)) continue;
 
-/** The group of the main failure comes first. */
-function groupFailuresByReason(tests: readonly TestResult[]): FailureGroup[] {
-  const main = findMainFailure(tests);
-  // A note that only repeats the main failure's verdict is dropped.
-  const otherFailures = tests
-    .filter((test) => test !== main && !isPassed(test))
-    .map((test) => ({
-      ...test,
-      notes: test.notes?.filter((note) => note !== main?.verdict) ?? [],
-    }));
-  const failures = main ? [main, ...otherFailures] : otherFailures;
-
-  const groups = new Map<string, FailureGroup>();
-  for (const test of failures) {
-    const joinsMainGroup = main !== undefined && repeatsMainFailure(test, main);
-    const reason = formatReason(joinsMainGroup ? main : test);
-    const group = groups.get(reason);
-    if (group) group.push(test);
-    else groups.set(reason, [test]);
+    seenReasons.add(formatReason(test));
+    selected.add(test);
   }
-  return [...groups.values()];
+  return selected;
 }
 
-/** Failures that agree in this text would be explained identically, so they form one group. */
+/** Failures that agree in this text would be explained identically. */
 const formatReason = ({ verdict, details, trace }: TestResult): string =>
   [verdict, details, trace].join('\n');
 
 /** Whether the main failure's explanation also serves for this test, even if their texts differ. */
 function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
   if (test.verdict !== main.verdict) return false;
-  // A group links only to the run of its first test, so this test's run would be lost.
+  // The main failure links only to its own run, so this test's run would be lost.
   if (test.trace !== undefined) return false;
 
   // The same verdict at the same line is one mistake, such as one exception at different steps.
@@ -134,32 +152,49 @@ function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
   return isSameLine || addsNoDetails;
 }
 
-function renderFailureGroup(group: FailureGroup): string[] {
-  const [first, ...others] = group;
+const renderMainFailure = (test: TestResult): string[] => [
+  `<h3 id="${anchorOf(test)}">What is wrong: ${toHtmlLine(test.name)}</h3>`,
+  `<pre>${escapeXml(explainTest(test))}</pre>`,
+  ...renderRun(test),
+];
+
+/** Says what a pass covers, or why a test fails. A long explanation is folded under its verdict. */
+function renderRemarks(test: TestResult): string[] {
+  const { verdict, details, file, trace } = test;
+  if (isPassed(test)) return details ? [`<p>${toHtmlProse(sanitizeLine(details, 1000))}</p>`] : [];
+
+  const summary = toHtmlProse(sanitizeLine(verdict));
+  const hasOnlyVerdict = details === '' && file === undefined && trace === undefined;
+  if (hasOnlyVerdict) return [`<p>${summary}</p>`];
+
+  const explanation = explainTest({ ...test, verdict: '', notes: [] }).trimStart();
   return [
-    ...group.map((test) => `<h3>${renderLabel(test)}</h3>`),
-    `<pre>${escapeXml(explainTest(first))}</pre>`,
-    ...others.flatMap(renderNotes),
-    ...(first.trace === undefined ? [] : [renderDownloadLink(first.id, first.trace)]),
-    first.picture === undefined ? '' : `<figure tabindex="0">${first.picture}</figure>`,
+    `<details><summary>${summary}</summary>`,
+    `<pre>${escapeXml(explanation)}</pre>`,
+    ...renderRun(test),
+    '</details>',
   ];
 }
 
-const renderPassedTest = (test: TestResult): string[] => [
-  `<p>${renderLabel(test)}</p>`,
-  ...(test.details ? [`<p>${toHtmlProse(sanitizeLine(test.details, 1000))}</p>`] : []),
-  ...renderNotes(test),
+const renderRun = (test: TestResult): string[] => [
+  ...(test.trace === undefined ? [] : [renderDownloadLink(anchorOf(test), test.trace)]),
+  ...(test.picture === undefined ? [] : [`<figure tabindex="0">${test.picture}</figure>`]),
 ];
 
-const renderLabel = (test: TestResult): string =>
-  `${isPassed(test) ? '✓' : '✗'} ${escapeXml(formatNameWithPoints(test))}`;
+/** A test's ID in a form that is safe in a link and in a file's name: `03-voting-safety`. */
+const anchorOf = ({ id }: TestResult): string => id.replace(/[^\w+-]/g, '-');
+
+function renderLabel(test: TestResult): string {
+  const mark = isPassed(test) ? '<span class="passed">✓</span>' : '<span class="failed">✗</span>';
+  return `${mark} ${escapeXml(formatNameWithPoints(test))}`;
+}
 
 const renderNotes = (test: TestResult): string[] =>
   formatTestNotes(test).map((note) => `<p>${toHtmlProse(note)}</p>`);
 
 /** The link embeds the trace, because the student doesn't have the grader's files. */
-function renderDownloadLink(id: string, trace: string): string {
-  const name = `${id.replace(/[^\w+-]/g, '-')}.trace.jsonl`;
+function renderDownloadLink(baseName: string, trace: string): string {
+  const name = `${baseName}.trace.jsonl`;
   const data = `data:application/jsonl;charset=utf-8,${encodeURIComponent(trace)}`;
   return `<p><a download="${name}" href="${data}">Download this run</a>, and step through it with <code>npx raft-notebook run ${name}</code></p>`;
 }

@@ -3,8 +3,15 @@
 
 import { escapeXml } from '../../presentation/diagram/markup.ts';
 import type { Report, TestResult } from './report.ts';
-import { groupTestsByChapter, computeScore } from './report.ts';
-import { explainTest, formatTestNotes, sanitizeLine, sanitizeLines } from './sanitize.ts';
+import { groupTestsByChapter, computeScore, isPassed } from './report.ts';
+import {
+  explainTest,
+  formatNameWithPoints,
+  formatTestNotes,
+  sanitizeLine,
+  sanitizeLines,
+} from './sanitize.ts';
+import { splitIntoSections } from './sections.ts';
 
 /** A failed test becomes a `<failure>`, and a test that never ran becomes an `<error>`. */
 export function formatJUnitReport(report: Report): string {
@@ -40,8 +47,20 @@ function renderSuite(
   return element('testsuite', attributes, [
     ...element('properties', {}, properties),
     ...tests.flatMap(renderTestCase),
+    textElement('system-out', {}, formatPointsList(tests)),
     ...(error === undefined ? [] : [textElement('system-err', {}, sanitizeLines(error))]),
   ]);
+}
+
+/** A test case has no place for its points or its section, so the suite's output lists them. */
+function formatPointsList(chapterTests: readonly TestResult[]): string {
+  const paragraphs = splitIntoSections(chapterTests).map(({ heading, tests }) => {
+    const lines = tests.map(
+      (test) => `${isPassed(test) ? '✓' : '✗'} ${formatNameWithPoints(test)}`,
+    );
+    return (heading === undefined ? lines : [heading, ...lines]).join('\n');
+  });
+  return paragraphs.join('\n\n');
 }
 
 const countTests = (tests: readonly TestResult[]) => ({

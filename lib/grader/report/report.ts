@@ -233,7 +233,10 @@ function findWhyChapterNeverRan(tests: readonly TestResult[]): string | undefine
   return isBlank ? tests[0]?.verdict : undefined;
 }
 
-/** Replaces each hidden test with a numbered one that shows little but its status and points. */
+/**
+ * Replaces each hidden test with a numbered one that shows little but its status and points. It
+ * also leaves its section, whose heading would tell what kind of test it is.
+ */
 export function redactHiddenTests(report: Report): Report {
   let hiddenCount = 0;
   const tests = report.tests.map((test): TestResult => {

@@ -19,6 +19,7 @@ import {
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
+import { splitIntoSections } from './sections.ts';
 
 const maxColumns = 80;
 
@@ -51,31 +52,31 @@ export function formatTextReport(
   const main = error === undefined ? findMainFailureInReport(report) : undefined;
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const shownChapters = ran.filter(([chapter]) => only === undefined || chapter === only);
-  const sections = [formatHeading(report)];
+  const paragraphs = [formatHeading(report)];
 
   // The lists show each verdict once, across all chapters. The main failure's verdict counts as
   // seen from the start, because its full explanation follows below.
   const seenTexts = new Set(main ? [main.verdict] : []);
   for (const [chapter, tests] of shownChapters) {
     const title = applyStyle('strong', `${sanitizeLine(chapter)}: ${formatScore(tests)}`);
-    sections.push([title, ...formatTestList(tests, seenTexts)]);
+    paragraphs.push([title, ...formatSections(tests, seenTexts)]);
   }
 
   if (!isList) {
     const shownTests = shownChapters.flatMap(([, tests]) => tests);
     for (const test of selectFailuresToExplain(shownTests, main, report)) {
-      sections.push(formatFailureLines(test, { isTerminal: color }));
+      paragraphs.push(formatFailureLines(test, { isTerminal: color }));
     }
     if (error !== undefined) {
-      sections.push([
+      paragraphs.push([
         applyStyle('bad', 'The submission could not be run:'),
         ...quoteBehindBar(error),
       ]);
     }
   }
 
-  sections.push([...neverRan.flatMap(formatNeverRan), ...formatScoreLines(report)]);
-  return sections.map((lines) => joinLines(lines, color)).join('\n');
+  paragraphs.push([...neverRan.flatMap(formatNeverRan), ...formatScoreLines(report)]);
+  return paragraphs.map((lines) => joinLines(lines, color)).join('\n');
 }
 
 const joinLines = (lines: readonly string[], color: boolean) =>
@@ -124,6 +125,13 @@ function formatNeverRan(line: string): string[] {
   const mark = applyStyle(marks.missing.style, marks.missing.mark);
   const rows = wrapToColumns(sanitizeLine(line, 1000), maxColumns - 2);
   return rows.map((row, position) => `${position === 0 ? mark : ' '} ${row}`);
+}
+
+function formatSections(chapterTests: readonly TestResult[], seenTexts: Set<string>): string[] {
+  return splitIntoSections(chapterTests).flatMap(({ heading, tests }) => [
+    ...(heading === undefined ? [] : ['', `  ${applyStyle('strong', heading)}`]),
+    ...formatTestList(tests, seenTexts),
+  ]);
 }
 
 function formatTestList(tests: readonly TestResult[], seenTexts: Set<string>): string[] {

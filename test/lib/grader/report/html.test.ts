@@ -5,7 +5,7 @@ import test from 'tape';
 import { formatHtmlReport } from '../../../../lib/grader/report/html.ts';
 import { typicalReport } from './reports.ts';
 
-test('failures come first, and one exception that fails several tests is explained once', (t) => {
+test('the main failure follows the list, and one exception that fails several tests is explained once', (t) => {
   const [passed] = typicalReport.tests;
   const threw = { ...passed, status: 'failed', verdict: 'it throws', file: 'a.ts', line: 7 };
   const tests = [
@@ -19,8 +19,8 @@ test('failures come first, and one exception that fails several tests is explain
 
   const page = formatHtmlReport({ submission: 'ada', tests });
 
-  const namesAndExceptions = page.match(/[✓✗] \w+|it throws/g);
-  t.deepEqual(namesAndExceptions, ['✗ early', '✗ late', 'it throws', '✗ other', '✓ good']);
+  const namesAndExceptions = page.replace(/<\/?span.*?>/g, '').match(/[✓✗] \w+|it throws/g);
+  t.deepEqual(namesAndExceptions, ['✓ good', '✗ late', '✗ early', '✗ other', 'it throws']);
   t.end();
 });
 

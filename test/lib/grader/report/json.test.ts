@@ -194,7 +194,7 @@ test('Classroom 50 gets named tests, whole points, and the right outcome for eve
     const looksLikeSuccess = result.tests.every(({ passed }) => passed);
     return (
       [result, ...result.tests].every(hasWholePoints) &&
-      roundingError <= 0.5 &&
+      roundingError < 1 &&
       result.tests.every(hasNameAndOutcome) &&
       looksLikeSuccess === isSuccess(report)
     );
@@ -215,6 +215,49 @@ test('for Classroom 50, small points add up before they are rounded', (t) => {
 
   // 5 × 0.4 of 5 × 1.4 points. Rounding each test first would give 0 of 5.
   t.deepEqual([result.score, result['max-score']], [2, 7]);
+  t.end();
+});
+
+/** Tests that are worth these points, of which the first `failures` fail. */
+function buildReportWorth(worths, failures = 0) {
+  const tests = worths.map((maxPoints, position) =>
+    position < failures
+      ? { ...failedResult, maxPoints }
+      : { ...allPassedReport.tests[0], points: maxPoints, maxPoints },
+  );
+  return { submission: 'ada', tests };
+}
+
+/** In floating point, these add up to 2.9999999999999996. */
+const hundredths = [0.36, 0.36, 0.36, 0.36, 0.36, 0.36, 0.84];
+
+test('Classroom 50 gets the total rounded down, but keeps the maximum and full marks', (t) => {
+  const totalOf = (worths, failures) => {
+    const result = toClassroom50(buildReportWorth(worths, failures));
+    return [result.score, result['max-score']];
+  };
+
+  t.deepEqual(totalOf([0.25, 0.75, 4], 1), [4, 5], 'a lost quarter point is not full marks');
+  t.deepEqual(totalOf([0.25, 0.75, 4], 0), [5, 5]);
+  t.deepEqual(totalOf(hundredths, 0), [3, 3]);
+  t.deepEqual(totalOf([0.5, 7], 0), [8, 8], 'full marks of a fractional maximum');
+  t.deepEqual(totalOf([0.5, 7], 1), [7, 8]);
+  t.end();
+});
+
+test("Classroom 50 gets a test's points rounded down, and the exact ones in its text", (t) => {
+  const [fractional, whole] = toClassroom50(buildReportWorth([1.75, 2])).tests;
+
+  t.deepEqual([fractional.score, fractional['max-score']], [1, 1]);
+  t.equal(fractional.output, 'as recorded\n\nBefore rounding: 1.75 of 1.75 points.');
+  t.equal(whole.output, 'as recorded');
+  t.end();
+});
+
+test("GitHub Classroom's reporter, which adds up the scores itself, gets full marks", (t) => {
+  const { tests, max_score } = toClassroom(buildReportWorth(hundredths));
+
+  t.deepEqual([sum(tests.map(({ score }) => score)), max_score], [3, 3]);
   t.end();
 });
 

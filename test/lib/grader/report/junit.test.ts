@@ -164,7 +164,7 @@ test('JUnit XML has a suite for each chapter, with its file and its time', (t) =
 test('a failure in JUnit XML has the rule to blame, what is wrong, and the details', (t) => {
   const [voting] = readXml(formatJUnitReport(typicalReport)).children;
 
-  const failedCase = voting.children.at(-1);
+  const failedCase = childrenNamed(voting, 'testcase').at(-1);
   const [failure] = failedCase.children;
   t.deepEqual(
     { ...failure.attributes },
@@ -177,7 +177,7 @@ test('a failure in JUnit XML has the rule to blame, what is wrong, and the detai
 test('a test that never ran is an error in JUnit XML', (t) => {
   const [, replication] = readXml(formatJUnitReport(typicalReport)).children;
 
-  const missingCase = replication.children.at(-1);
+  const missingCase = childrenNamed(replication, 'testcase').at(-1);
   const [outcome] = missingCase.children;
   t.equal(outcome.name, 'error');
   t.equal(outcome.attributes.message, 'never ran');
