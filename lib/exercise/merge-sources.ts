@@ -1,13 +1,9 @@
 // Rearranges the TypeScript source of a chapter's rules, one top-level statement at a time.
 //
-// apps/generate/exercises uses it to generate the exercises from our solutions. The grader and the
-// website's editor use it to complete a half-finished exercise, so that the rules which a student
-// has written so far can run. Because of the editor, this file must also work in a browser.
+// apps/generate/exercises uses it to generate the exercises from our solutions. The website's
+// editor imports it, so it must also work in a browser.
 
 import ts from 'typescript';
-import { countTodos } from './gaps.ts';
-import type { ModuleBinding } from './module-outline.ts';
-import { parseModuleOutline } from './module-outline.ts';
 import type { SourceText } from './typescript-ast.ts';
 import {
   isExported,
@@ -43,7 +39,7 @@ interface Import {
  * Matches the left side of `const { rule, refine } = rulesFor<…>`, the statement by which a file
  * gets the functions that define rules.
  */
-const rulesForPattern = /^const \{.*\}(?= = rulesFor<)/;
+export const rulesForPattern = /^const \{.*\}(?= = rulesFor<)/;
 
 const callsRulesFor = (statement: ts.Statement) => rulesForPattern.test(statement.getText());
 
@@ -60,7 +56,7 @@ export function mergeSources(
   const statements = files.flatMap((file) => [...parseTypeScript(file).statements]);
   const { needed, usedNames } = findNeededStatements(statements, leftOut, kept);
 
-  const imports = statements.flatMap(importsIn);
+  const imports = statements.flatMap(listImports);
   const isInternal = ({ from }: Import) =>
     files.some(({ file }) => from === `./${file.split('/').at(-1)}`);
   const externalImports = imports
@@ -141,7 +137,7 @@ function isRedundantTypeImport({ keyword, specifier, from }: Import, all: readon
 }
 
 /** Prints import statements, sorted by module. Names share a statement where the syntax allows. */
-function printImports(imports: readonly Import[]): string {
+export function printImports(imports: readonly Import[]): string {
   // Each namespace import needs a statement of its own, even if two are of the same module.
   const statementKey = ({ keyword, specifier, from }: Import) =>
     `${from} ${keyword} ${specifier.startsWith('*') ? specifier : ''}`;
@@ -177,65 +173,12 @@ export function reorderDeclarations(source: SourceText, order: readonly string[]
   return fullTextOf(reordered);
 }
 
-/**
- * Completes a student's exercise. Each declaration that is missing, or still contains a `todo`, is
- * taken from the solution.
- */
-export function fillTodos(exercise: SourceText, solution: SourceText): string {
-  const finished = parseTypeScript(exercise).statements.filter(
-    (statement) => countTodos(statement.getText()) === 0,
-  );
-  const studentNames = new Set([
-    ...finished.flatMap(listDeclaredNames),
-    ...finished.flatMap(importsIn).map(({ localName }) => localName),
-  ]);
-
-  // Our call of `rulesFor` is always taken, because the student's may lack a name that we use.
-  const isTakenFromSolution = (statement: ts.Statement) =>
-    callsRulesFor(statement) ||
-    !listDeclaredNames(statement).some((name) => studentNames.has(name));
-  const ourStatements = parseTypeScript(solution).statements.filter(isTakenFromSolution);
-
-  // Merging keeps only declarations, so it drops a list such as `export { mine as vote }`. That
-  // takes three repairs. First, our `vote` loses its `export`, so that it isn't exported twice.
-  const listedExports = findListedExports(finished);
-  const ourTexts = ourStatements.map((statement) => {
-    const isListed = listedExports.some(([name]) => listDeclaredNames(statement).includes(name));
-    const text = statement.getFullText();
-    return isListed ? text.replace(/^export /m, '') : text;
-  });
-
-  // Second, the merge must keep `mine`, although nothing else may use it.
-  const listedLocalNames = listedExports
-    .filter(([, binding]) => binding.from === undefined)
-    .map(([, binding]) => binding.name);
-  const ourPart = { file: exercise.file, text: ourTexts.join('') };
-  const studentPart = { file: exercise.file, text: fullTextOf(finished) };
-  const merged = mergeSources([ourPart, studentPart], new Set(), new Set(listedLocalNames));
-
-  // Third, the listed exports are appended again.
-  return merged.text + listedExports.map(([name, binding]) => printExport(name, binding)).join('');
-}
-
-/** Finds the exports that are not written as `export` in front of a declaration. */
-function findListedExports(statements: readonly ts.Statement[]): [name: string, ModuleBinding][] {
-  const exportedInPlace = new Set(statements.filter(isExported).flatMap(listDeclaredNames));
-  const allExports = [...parseModuleOutline(fullTextOf(statements)).exports];
-  return allExports.filter(([name]) => !exportedInPlace.has(name));
-}
-
-function printExport(alias: string, { name, from }: ModuleBinding): string {
-  const clause = name === '*' ? `* as ${alias}` : `{ ${name} as ${alias} }`;
-  const source = from === undefined ? '' : ` from ${JSON.stringify(from)}`;
-  return `export ${clause}${source};\n`;
-}
-
 function fullTextOf(statements: readonly ts.Statement[]): string {
   return statements.map((statement) => statement.getFullText()).join('');
 }
 
 /** Lists the names that a statement imports. */
-function importsIn(statement: ts.Statement): Import[] {
+export function listImports(statement: ts.Statement): Import[] {
   if (!ts.isImportDeclaration(statement) || !statement.importClause) return [];
 
   const { isTypeOnly, name: defaultName, namedBindings } = statement.importClause;

@@ -45,7 +45,7 @@ export function mapBundlePositions(
 }
 
 /**
- * Finds a line of the filled-in text in what the student wrote. Filling in moves whole statements,
+ * Finds a line of the filled-in text in what the student wrote. Filling in adds and moves lines,
  * so the match is the equal line with the most equal lines around it. If no match has an equal
  * neighbor, the line is taken to be ours, and the result is undefined. Lines count from 0.
  */

@@ -16,20 +16,16 @@ import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-pla
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
 import { findActionBody } from '../../../lib/exercise/earlier-action.ts';
+import { fillTodos } from '../../../lib/exercise/fill-todos.ts';
 import {
   listGaps,
-  importsGivenRules,
   listRulesWithHints,
   countTodos,
   findTodoLines,
 } from '../../../lib/exercise/gaps.ts';
 import type { ApiEntry } from '../../../lib/exercise/api-reference.ts';
 import type { SourceText } from '../../../lib/exercise/merge-sources.ts';
-import {
-  fillTodos,
-  reorderDeclarations,
-  mergeSources,
-} from '../../../lib/exercise/merge-sources.ts';
+import { reorderDeclarations, mergeSources } from '../../../lib/exercise/merge-sources.ts';
 import {
   listHelperStatements,
   isExported,
@@ -329,31 +325,15 @@ export function buildReferenceRuleSource(chapter: Chapter): SourceText {
 }
 
 /**
- * Completes a student's exercise with the reference solution, wherever a todo is left or a
- * declaration is missing. `unwritten` names the rules for which that was needed.
+ * Completes a student's exercise with the reference solution, wherever a todo is left. `unwritten`
+ * names the gaps that have one.
  */
 export function fillInExercise(chapter: Chapter, text: string) {
-  const file = exerciseFile(chapter);
-  const exercise = { file, text };
-
-  // Generate the blank exercise that the student began with. In earlier releases, it imported no
-  // finished rules, and it was not sorted. Removing the attacks turns the sorting off.
-  const importsFinishedRules = importsGivenRules(text);
-  const matchingChapter = importsFinishedRules
-    ? chapter
-    : { ...chapter, finished: [], attacks: [] };
-  const blankExercise = { file, text: generateExerciseSource(matchingChapter) };
-
-  // Filling in from the blank exercise gives each missing rule a todo. The student's text is
-  // searched as well, because an earlier release may have a todo where the blank exercise has none.
-  const todoLineByRule = new Map([
-    ...findTodoLines(text),
-    ...findTodoLines(fillTodos(exercise, blankExercise)),
-  ]);
+  const todos = findTodoLines(text);
   return {
-    text: fillTodos(exercise, buildReferenceRuleSource(chapter)),
+    text: fillTodos({ file: exerciseFile(chapter), text }, buildReferenceRuleSource(chapter)),
     unwritten: listGaps(chapter, text)
       .map(({ rule }) => rule.name)
-      .filter((name) => todoLineByRule.has(name)),
+      .filter((name) => todos.has(name)),
   };
 }

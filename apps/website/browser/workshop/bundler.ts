@@ -15,7 +15,7 @@ import {
 } from '../../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../../lib/exercise/module-outline.ts';
 import type { SourceText } from '../../../../lib/exercise/merge-sources.ts';
-import { fillTodos } from '../../../../lib/exercise/merge-sources.ts';
+import { fillTodos } from '../../../../lib/exercise/fill-todos.ts';
 import type { MappedFile, SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 
