@@ -91,10 +91,10 @@ function findOurRule(
 
 /** Finds the name of the constant that would hold this rule in our solution. */
 function findRuleIdentifier(rule: ts.CallExpression, ours: DeclarationsByName): string | undefined {
-  const fields = rule.arguments.find(ts.isObjectLiteralExpression)?.properties ?? [];
-  const name = fields
-    .filter(ts.isPropertyAssignment)
-    .find((field) => field.name.getText() === 'name')?.initializer;
+  const fields = rule.arguments
+    .filter((argument) => ts.isObjectLiteralExpression(argument))
+    .flatMap(({ properties }) => properties.filter((field) => ts.isPropertyAssignment(field)));
+  const name = fields.find((field) => field.name.getText() === 'name')?.initializer;
   if (name && ts.isStringLiteralLike(name)) return toRuleIdentifier(name.text);
 
   // A call of `refine` inherits its name, so only its constant or its todo tells which rule it is.

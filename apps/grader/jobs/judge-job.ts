@@ -1,15 +1,12 @@
 // Carries out a job that judges a submission for one chapter: loads the node, takes it through the
 // phases of judge-node.ts, and turns a failure to load into test results. A submission is a script
-// (it has `files`) or an external program (it has a `command`). An exercise has gaps, the rules
-// that the student must write. If a run reaches an empty gap while other gaps are filled, the
-// exercise is judged again with our rules in the empty gaps.
+// (it has `files`) or an external program (it has a `command`).
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chooseLossToShow } from '../../../lib/exercise/attack-progress.ts';
-import { listGaps } from '../../../lib/exercise/gaps.ts';
 import { buildProblemAtLine } from '../../../lib/type-check/advice/problem-at-line.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
-import { markResultsUnfinished, failAllTests } from '../../../lib/grader/report/results.ts';
+import { failAllTests } from '../../../lib/grader/report/results.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
@@ -17,11 +14,7 @@ import { LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
-import {
-  requireSubmissionFile,
-  linkSubmittedSource,
-  withExerciseText,
-} from '../../../lib/student-code/submitted.ts';
+import { requireSubmissionFile, linkSubmittedSource } from '../../../lib/student-code/submitted.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
@@ -191,7 +184,7 @@ async function gradeScript(
   submitted: SubmittedProgram,
   notify: Notify,
 ): Promise<JobResult> {
-  const { assignment, job } = base;
+  const { job } = base;
   const { name, text: written } = requireSubmissionFile(submitted, submitted.place);
   // An exercise may build on the student's earlier exercises (`carried`), which we may quote, too.
   const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
@@ -200,28 +193,11 @@ async function gradeScript(
   const pulse = job.skipsSandbox ? base.pulse : undefined;
   const loaded = { ...base, source, runner: await createScriptRunner(submitted, { pulse }) };
 
-  // Judge the script as it is written. First come the attacks, scripted tests of single rules.
+  // First come the attacks, scripted tests of single rules.
   const attacked = await playAttacks(loaded);
   if (attacked?.shown.length) notify({ attacks: attacked.shown });
-  const asWritten = { ...loaded, attacked };
-  const { results, hasGap, passed } = await runSmokeTestAndRubric(asWritten, notify);
-  const gapCount = listGaps(assignment, written).length;
-  if (!hasGap || gapCount === 0) return { results, passed };
-
-  // A run has reached a `todo`. Our rules help only if some gaps are filled, and some are not.
-  const { fillInExercise } = await import('../../generate/exercises/exercises.ts');
-  const { text, unwritten } = fillInExercise(assignment, written);
-  if (unwritten.length === 0 || unwritten.length === gapCount) return { results };
-
-  // Judge it again with our rules. The second thread's findings (`shared`) don't apply to that.
-  const runner = await createScriptRunner(withExerciseText(submitted, text), { pulse, written });
-  const filledIn = { ...asWritten, runner, unwritten, job: { ...job, shared: undefined } };
-  const markUnfinished = (unmarked: readonly UnscoredResult[]) =>
-    markResultsUnfinished(unmarked, unwritten, gapCount);
-  const outcome = await runSmokeTestAndRubric(filledIn, (message) =>
-    notify('interim' in message ? { interim: markUnfinished(message.interim) } : message),
-  );
-  return { results: markUnfinished(outcome.results) };
+  const { results, passed } = await runSmokeTestAndRubric({ ...loaded, attacked }, notify);
+  return { results, passed };
 }
 
 async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {

@@ -79,8 +79,6 @@ interface ScriptOptions {
    * notice a step that does not end.
    */
   readonly pulse: StepWatchdog | undefined;
-  /** The exercise as its author wrote it, if our rules were filled in. */
-  readonly written?: string;
 }
 
 /**
@@ -89,11 +87,11 @@ interface ScriptOptions {
  */
 export async function createScriptRunner(
   submitted: SubmittedProgram,
-  { pulse, written }: ScriptOptions,
+  { pulse }: ScriptOptions,
 ): Promise<NodeRunner> {
   const program = await bundleSubmission(submitted);
   const loadTraced = async () => {
-    const mapped = await bundleWithSourceMap(submitted, written);
+    const mapped = await bundleWithSourceMap(submitted);
     return Sandbox.loadTraced(mapped.program, mapped.map);
   };
   // If the program cannot be loaded, `loadTraced` fails in the same way, but with a line number.

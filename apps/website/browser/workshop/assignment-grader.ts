@@ -52,15 +52,15 @@ export class AssignmentGrader {
 
   async grade(assignment: Assignment, options: GradeOptions): Promise<GradingState> {
     const { text, compiled, signal, onPartialResult } = options;
-    const { compilerErrors, ...bundle } = compiled;
+    const { compilerErrors, filledIn, ...bundle } = compiled;
     const request = { ...bundle, text, chapter: assignment.name, seed: 1 };
 
     // 1. Play the attacks.
     const attackResponse = await this.pool.judge({ ...request, plays: 'attacks' }, signal);
     const { attacks } = attackResponse;
     const attacksBeforeEdit = this.latestAttacks;
-    const node = await Sandbox.load(bundle.program);
-    const replayer = new LossReplayer(assignment, bundle.asWritten);
+    const node = await Sandbox.load(filledIn);
+    const replayer = new LossReplayer(assignment, bundle.program);
     const earlyLosses = await replayer.replayLosses(attacks);
 
     const { nextChapter, stagesAfterTests } = planLaterStages(assignment);

@@ -16,6 +16,7 @@ import type { NextChapterFailure } from './next-chapter.ts';
 export interface GradingState
   extends GradingResponse, Pick<ExerciseFindings, 'remaining' | 'typeErrors'> {
   readonly text: string;
+  /** The node to watch in a cluster. Our rules stand in for those that are unwritten. */
   readonly node: RaftNode;
   /** The replay of the lost attack that is shown in place of any other failure. */
   readonly lost: LostAttack | undefined;

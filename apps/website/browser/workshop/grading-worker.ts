@@ -1,12 +1,13 @@
 // A web worker that grades the editor's code with the same sandbox, checks, and wording as the
 // `grade` command. `grade()` below has the phases: play the attacks, play the runs, diagnose the
 // worst failure, and build the response. An "attack" is a short script that tests one rule, and a
-// "run" is a simulation of a cluster. "Our" rules are the reference solution.
+// "run" is a simulation of a cluster.
 
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
+import { countTodos } from '../../../../lib/exercise/gaps.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
 import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
@@ -32,10 +33,8 @@ import { describeFailure } from './grading-failure.ts';
 export interface GradingRequest {
   /** The name of the assignment: a chapter, or a milestone of the capstone. */
   readonly chapter: string;
-  /** The bundled code, in which our rules replace those that still have a todo. */
+  /** The bundled code. */
   readonly program: string;
-  /** The bundled code with its todos, which the attacks test. The default is `program`. */
-  readonly asWritten?: string;
   readonly map: SourceMap;
   /** What the student wrote. */
   readonly text: string;
@@ -126,17 +125,15 @@ function buildSource({ earlier, text }: GradingRequest, assignment: Assignment) 
 
 async function playAttacks({ request, assignment }: Job) {
   const { plays, program, text } = request;
-  const asWritten = request.asWritten ?? program;
-  const node = await Sandbox.load(asWritten);
+  const printout = new Printout();
+  const node = await Sandbox.load(program, printout.print);
 
-  // The page requests the attacks first. Only the full grading of an exercise without todos can
-  // change their results, so no other request repeats them.
-  const hasNoTodos = asWritten === program;
-  const needsAttacks = plays === 'attacks' || (plays === 'all' && hasNoTodos);
+  // The page has requested the attacks before the smoke test, which can't change their results.
+  const needsAttacks = plays !== 'smoke test';
   const outcomes = needsAttacks ? judgeAttacks(assignment, node, text) : [];
 
   // The flag is read here, because a timeout while a loss is being reported changes no result.
-  return { node, outcomes, wasTooSlow: node.wasTooSlow };
+  return { node, outcomes, printed: [...printout.lines], wasTooSlow: node.wasTooSlow };
 }
 
 /**
@@ -196,10 +193,10 @@ async function buildResponse(
   runs: PlayedRuns,
   { diagnosis, results }: DiagnosedResults,
 ): Promise<GradingResponse> {
-  // A todo that our rule has replaced is no failure. A todo that a run has reached is a failure,
-  // and the verdict records it as its `gap`.
-  const hasReachedTodo = runs.verdict.gap !== undefined;
-  const failingTest = findFailingTest(results, { excusesTodos: !hasReachedTodo });
+  const hasTodos = countTodos(request.text) > 0;
+  const failingTest = findFailingTest(results, { excusesTodos: hasTodos });
+  // The runs end at the first todo, perhaps before a finished rule has printed anything.
+  const sample = hasTodos && attacks.printed.length > 0 ? attacks.printed : runs.printout.lines;
   const resultsOfRuns = results.filter((result) => !result.attacks);
 
   return {
@@ -208,7 +205,7 @@ async function buildResponse(
     wrongFunction: results.find((result) => result.wrongFunction)?.wrongFunction,
     isReached: !isSmokeTest && isReached(assignment, results),
     notes: isSmokeTest ? [] : resultsOfRuns.flatMap((result) => result.notes ?? []),
-    printed: await collectPrintedLines(request.program, diagnosis, runs.printout.lines, 'run'),
+    printed: await collectPrintedLines(request.program, diagnosis, sample, 'run'),
     passed: runs.skippableRuns,
     wasTooSlow: runs.node.wasTooSlow || attacks.wasTooSlow,
   };

@@ -30,11 +30,11 @@ export type TypeWorkerRequest =
   /** Lists the completions at an offset in this text. */
   | { readonly complete: string; readonly offset: number };
 
-/** After a syntax error, `program` and `asWritten` are empty. */
+/** After a syntax error, `program` and `filledIn` are empty. */
 export interface CompiledExercise extends BrowserBundle {
   readonly compilerErrors: readonly ExplainedCompilerError[];
-  /** The program with its todos left in, for the grader's tests of single rules ("attacks"). */
-  readonly asWritten: string;
+  /** The program with our rules in place of unwritten ones. It is only watched, never graded. */
+  readonly filledIn: string;
 }
 
 const options: ts.CompilerOptions = {
@@ -89,13 +89,13 @@ function check(text: string): CompiledExercise {
 
   const compilerErrors = explainCompilerErrors(program, file, findUnknownFields(program, [file]));
   if (program.getSyntacticDiagnostics(file).length > 0) {
-    return { compilerErrors, program: '', asWritten: '', map: { mappings: '', files: [] } };
+    return { compilerErrors, program: '', filledIn: '', map: { mappings: '', files: [] } };
   }
 
   const withoutEarlier = { carried: [], files };
-  const unfilled = { name: editorFileName, written: text, text };
-  const asWritten = bundleExercise(solution.file, unfilled, withoutEarlier).program;
-  return { compilerErrors, asWritten, ...fillAndBundle(text, withoutEarlier) };
+  const asWritten = { name: editorFileName, written: text, text };
+  const filledIn = fillAndBundle(text, withoutEarlier).program;
+  return { compilerErrors, filledIn, ...bundleExercise(solution.file, asWritten, withoutEarlier) };
 }
 
 function fillAndBundle(
