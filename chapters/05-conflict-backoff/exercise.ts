@@ -59,6 +59,9 @@ export function hintFor(
   todo('check-consistency');
 }
 
+// The hint from hintFor should let the leader skip all that the follower lacks, or all of its
+// entries of conflictTerm. Send the leader no further back than that, or it resends entries that
+// the follower has.
 export const checkConsistency = refine(chapter4.checkConsistency, {
   says: 'A follower that rejects entries helps the leader to find where their logs match.',
   then(me, append, act) {
@@ -70,8 +73,8 @@ type Me = Readonly<ReplicationState>;
 
 type Reply = MessageOf<ConflictBackoff, 'AppendEntriesReply'>;
 
-// This asks for more than the paper's jump past a whole term: if both logs have entries of
-// conflictTerm, don't send the shared ones again.
+// Use the follower's hint to go back in one jump. This asks for more than the paper's jump past a
+// whole term: if both logs have entries of conflictTerm, don't send the shared ones again.
 export const jumpBack = rule({
   name: 'jump-back',
   paper: '§5.3, the optimization',

@@ -14,11 +14,12 @@ export const tasks: Readonly<Record<string, ExerciseTask>> = {
   'check-consistency': {
     purpose: 'A follower that rejects entries helps the leader to find where their logs match.',
     writes: ['hintFor'],
+    note: 'The hint from hintFor should let the leader skip all that the follower lacks, or all of its entries of conflictTerm. Send the leader no further back than that, or it resends entries that the follower has.',
   },
   'jump-back': {
     purpose: 'After a rejection, the leader picks the next entry to send.',
     when: { 'the leader has to go back': ['the logs are not known to match there'] },
     writes: ['then'],
-    note: "This asks for more than the paper's jump past a whole term: if both logs have entries of conflictTerm, don't send the shared ones again.",
+    note: "Use the follower's hint to go back in one jump. This asks for more than the paper's jump past a whole term: if both logs have entries of conflictTerm, don't send the shared ones again.",
   },
 };
