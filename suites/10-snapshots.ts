@@ -581,13 +581,13 @@ test("Attack: a late chunk of another snapshot", async (t) => {
 });
 
 // It tests the rule discard-log. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
-test("Attack: a log that conflicts with the snapshot", async (t) => {
-  survives(t, "a log that conflicts with the snapshot");
+test("Attack: a snapshot that ends before the log does", async (t) => {
+  survives(t, "a snapshot that ends before the log does");
 });
 
 // It tests the rule discard-log. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.
-test("Attack: a snapshot that ends before the log does", async (t) => {
-  survives(t, "a snapshot that ends before the log does");
+test("Attack: a log that conflicts with the snapshot", async (t) => {
+  survives(t, "a log that conflicts with the snapshot");
 });
 
 // It tests the rule skip-old-snapshot. Its script is listed in chapters/10-snapshots/teaching/attacks.ts.

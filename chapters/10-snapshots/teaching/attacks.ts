@@ -9,8 +9,8 @@ export const attacks = [
   unappliedEntry,
   misplacedChunk,
   foreignChunk,
-  conflictingLog,
   longerLog,
+  conflictingLog,
   wrongEntries,
   lateSnapshot,
 ];

@@ -19,6 +19,7 @@ import {
 } from '../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../lib/chapter/attack.ts';
 import { beaten, failsJob } from '../../../lib/chapter/attack.ts';
+import type { Hint } from '../../../lib/chapter/task.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
 
@@ -193,6 +194,12 @@ function expectRoundToCatchUpC(run: Run, { effects = [], sent = [] }: Step): voi
   });
 }
 
+const sharingHints: Hint = [
+  'How many reads can one round confirm? How can the leader tell that one is under way?',
+  'One round serves all reads that arrived before it began (thesis §6.4), so reads can wait for a round together.',
+  'If `confirmedRound(me) < me.round`, start no round, and let the read wait for `me.round + 1`.',
+];
+
 const burstOfReads: Attack = {
   name: 'a burst of reads',
   rule: 'read-by-index',
@@ -231,11 +238,7 @@ const burstOfReads: Attack = {
     leaveCBehind(run);
     expectRoundToCatchUpC(run, read(run, 'Eve'));
   },
-  hints: [
-    'How many reads can one round confirm? How can the leader tell that one is under way?',
-    'One round serves all reads that arrived before it began (thesis §6.4), so reads can wait for a round together.',
-    'If `confirmedRound(me) < me.round`, start no round, and let the read wait for `me.round + 1`.',
-  ],
+  hints: sharingHints,
 };
 
 /** A learns of C's term, takes the lead back, and must answer a single read in one round trip. */
@@ -283,6 +286,25 @@ function expectNoEntryAfter(run: Run, index: number): void {
   }
 }
 
+/**
+ * Checks that reads wait for a round together. A rule that starts a round for every read is never
+ * fooled by an old reply, but it doesn't do what the exercise asks.
+ */
+function expectReadsToShareRound(run: Run): void {
+  const sentBefore = countAppendsToB(run);
+  for (const client of ['Bob', 'Cy', 'Dee', 'Flo']) read(run, client);
+
+  const sent = countAppendsToB(run) - sentBefore;
+  if (sent < 4) return;
+  failsJob({
+    network: 'While A waits for the replies to a round, four more reads arrive.',
+    node: `Your A sends B ${sent} more messages, instead of letting them wait for the next round.`,
+    risk: 'Every additional reader makes more work for the followers.',
+    isOnlySlower: true,
+    hints: sharingHints,
+  });
+}
+
 const oldRound: Attack = {
   name: 'a reply that is older than the read',
   rule: 'read-by-index',
@@ -317,6 +339,7 @@ const oldRound: Attack = {
       });
     }
     expectNoEntryAfter(run, lastIndexBefore);
+    expectReadsToShareRound(run);
     readAlone(run);
   },
 };

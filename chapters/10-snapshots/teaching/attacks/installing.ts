@@ -10,13 +10,14 @@ import {
   deliverNewest,
   exchangeNewest,
   five,
+  lastIndexOf,
   leads,
   formatLogCommands,
   three,
   timeOut,
 } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
-import { beaten } from '../../../../lib/chapter/attack.ts';
+import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Hint } from '../../../../lib/chapter/task.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
@@ -130,6 +131,44 @@ function replaceLogOfLaterTerm(run: Run): void {
   }
 }
 
+const keepingHints: Hint = [
+  'Does the snapshot replace every entry that the follower threw away? Who may be counting on the others?',
+  'If the log has the last entry of the snapshot, the entries after it are still valid, and must stay (§7; Fig. 13, step 6). The follower may have acknowledged them, and the leader may have committed them for that reason.',
+  'The condition is `me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm`.',
+];
+
+/**
+ * Continues `replaceLogOfLaterTerm`. Checks that C tells a conflict from a match, because a rule
+ * that discards every log gets rid of the conflicting ones, too.
+ */
+function keepMatchingLog(run: Run): void {
+  // E would postpone its next snapshot for C, to which it has just sent one. So A takes over.
+  run.settle();
+  elect(run, 'A');
+  run.settle();
+  writeX(run, 14);
+  run.settle();
+
+  // Each x=n lands at index n. The replies of B and E let A compact up to index 15, and A sends C
+  // that snapshot before it learns that C has stored index 16.
+  writeX(run, 15);
+  for (const follower of ['B', 'E']) deliverNewest(run, 'AppendEntries', 'A', follower);
+  writeX(run, 16);
+  deliverNewest(run, 'AppendEntries', 'A', 'C');
+  for (const follower of ['B', 'E']) run.deliver('AppendEntriesReply', follower, 'A');
+  run.timeout('A', 'heartbeat');
+
+  const acknowledged = lastIndexOf(run, 'C');
+  run.deliver('InstallSnapshot', 'A', 'C');
+  if (lastIndexOf(run, 'C') < acknowledged) {
+    failsJob({
+      network: `Later, C acknowledges the entry at index ${acknowledged}. Then it gets a snapshot that matches its log, and ends before that entry.`,
+      node: 'Your C throws the entry away, although nothing conflicts with it.',
+      risk: 'A will count C as storing it, and can commit a write that no majority has.',
+    });
+  }
+}
+
 export const conflictingLog: Attack = {
   name: 'a log that conflicts with the snapshot',
   rule: 'discard-log',
@@ -140,8 +179,10 @@ export const conflictingLog: Attack = {
     run.prologue(() => run.crash('E'));
     replaceConflictingLog(run);
     replaceLogOfLaterTerm(run);
+    keepMatchingLog(run);
   },
   hints: conflictHints,
+  jobHints: keepingHints,
 };
 
 export const longerLog: Attack = {
@@ -210,11 +251,7 @@ export const longerLog: Attack = {
       });
     }
   },
-  hints: [
-    'Does the snapshot replace every entry that the follower threw away? Who may be counting on the others?',
-    'If the log has the last entry of the snapshot, the entries after it are still valid, and must stay (§7; Fig. 13, step 6). The follower may have acknowledged them, and the leader may have committed them for that reason.',
-    'The condition is `me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm`.',
-  ],
+  hints: keepingHints,
 };
 
 const neededHints: Hint = [

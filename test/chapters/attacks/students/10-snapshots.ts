@@ -10,10 +10,10 @@ export const student: Student = (knows) => {
     ? 'me.lastApplied'
     : 'me.log.lastIndex';
 
-  // discard-log takes two repairs: first it discards too rarely, and then always.
-  const roughConflict = knows('a log that conflicts with the snapshot')
-    ? 'true'
-    : 'me.log.lastIndex < install.lastIncludedIndex';
+  // discard-log takes two repairs: first it discards every log, and then too few.
+  const roughConflict = knows('a snapshot that ends before the log does')
+    ? '(me.log.termAt(install.lastIncludedIndex) ?? 0) < install.lastIncludedTerm'
+    : 'true';
   const exactConflict = 'me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm';
 
   // skip-old-snapshot takes two repairs to find the index up to which it needs no snapshot.
@@ -39,7 +39,7 @@ export const student: Student = (knows) => {
       ),
     ],
     'discard-log': [
-      knows('a snapshot that ends before the log does') ? exactConflict : roughConflict,
+      knows('a log that conflicts with the snapshot') ? exactConflict : roughConflict,
     ],
     'skip-old-snapshot': [`install.lastIncludedIndex <= ${coveredUpTo}`],
   };
