@@ -17,7 +17,7 @@ import { computeVerdict } from './judge/judge.ts';
 import type { Verdict } from './judge/verdict.ts';
 import { findWorstFailure } from './judge/verdict.ts';
 import type { AttackContext } from './report/attack-results.ts';
-import { addAttackResults } from './report/attack-results.ts';
+import { addAttackResults, listUnwrittenRules } from './report/attack-results.ts';
 import { addFindingsBeforeTimeout } from './report/before-timeout.ts';
 import type { UnscoredResult } from './report/manifest.ts';
 import type { ResultContext } from './report/results.ts';
@@ -47,6 +47,8 @@ export interface DiagnosedResults {
 
 interface Assessment {
   readonly verdict: Verdict;
+  /** Whether the exercise has a todo left. */
+  readonly isUnfinished: boolean;
   /** Returns the test results without looking for a counterexample. */
   readonly unexplained: () => readonly UnscoredResult[];
   /**
@@ -78,6 +80,9 @@ export function assessNode(
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
+  const judged = { ...options, assignment, node, verdict, outcomes: attacks };
+  const isUnfinished = listUnwrittenRules(judged).length > 0;
+
   function buildResults(diagnosed: ResultContext): readonly UnscoredResult[] {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
     const context = { ...options, ...diagnosed, node, notes, causeOfContract };
@@ -87,7 +92,7 @@ export function assessNode(
     const rubricResults = hasTimedOut
       ? addFindingsBeforeTimeout(assignment, results, verdict, node.crash)
       : results;
-    return addAttackResults(assignment, node, rubricResults, attacks, options);
+    return addAttackResults(rubricResults, judged);
   }
 
   function explain({ traced: tracedCopy, show }: ExplainOptions = {}): DiagnosedResults {
@@ -102,7 +107,7 @@ export function assessNode(
     return { diagnosis, results: buildResults({ diagnosis, traced, shown }) };
   }
 
-  return { verdict, unexplained: () => buildResults({}), explained: explain };
+  return { verdict, isUnfinished, unexplained: () => buildResults({}), explained: explain };
 }
 
 /**

@@ -75,6 +75,8 @@ interface GuestAnswerFields {
 }
 
 export abstract class JsonNode implements RaftNode {
+  /** Whether the node is an external program, which may be written in any language. */
+  readonly isExternal: boolean = false;
   /**
    * Whether a step has modified its state or event. The node gets copies, so only it can tell us.
    */

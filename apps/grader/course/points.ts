@@ -5,12 +5,14 @@
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { buildPassingResult } from '../../../lib/grader/report/results.ts';
-import { safetyTest, listGradedTests } from '../../../lib/grader/score/score.ts';
+import type { GradedTest } from '../../../lib/grader/score/score.ts';
+import { safetyTest, listGradedTests, listRubricTests } from '../../../lib/grader/score/score.ts';
 import type { PointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { validatePointsManifest, withTestNames } from '../../../lib/grader/report/manifest.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { readLenientJson } from '../../../lib/terminal/json-file.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
+import { addAttackPoints } from './attack-points.ts';
 
 export const pointsFile = 'chapters/points.json';
 
@@ -22,7 +24,7 @@ export const readDefaultPoints = (): PointsManifest =>
 
 /** Each test is worth 5 points, except safety, which is worth as much as all others together. */
 function computeDefaultPoints(assignment: Assignment): Map<string, number> {
-  const tests = listGradedTests(assignment);
+  const tests = listRubricTests(assignment);
   return new Map(
     tests.map((test) => [test.name, test === safetyTest ? 5 * (tests.length - 1) : 5]),
   );
@@ -30,7 +32,8 @@ function computeDefaultPoints(assignment: Assignment): Map<string, number> {
 
 /**
  * Completes a manifest for these assignments. A test that the manifest leaves out, perhaps because
- * it is newer than the file, is worth 0, so that a course's weights stay as written.
+ * it is newer than the file, is worth 0, so that a course's weights stay as written. But if a
+ * chapter lists no attack at all, the attacks get their points from the other built-in tests.
  */
 export function resolveAssignmentPoints(
   assignments: readonly Assignment[],
@@ -45,12 +48,9 @@ export function resolveAssignmentPoints(
     // A chapter gets no default here. `loadCourse` reports a chapter that is not listed.
     if (!listed) continue;
 
-    const listedNames = new Set(listed.keys());
-    const unlisted = listGradedTests(assignment).filter(({ name }) => !listedNames.has(name));
-    points.set(
-      assignment.name,
-      new Map([...listed, ...unlisted.map(({ name }) => [name, 0] as const)]),
-    );
+    const withRubric = addUnlistedTests(listed, listRubricTests(assignment));
+    const withAttacks = addAttackPoints(assignment, withRubric);
+    points.set(assignment.name, addUnlistedTests(withAttacks, listGradedTests(assignment)));
   }
 
   // `withTestNames` reads the tests' names from results, so we make up a result for each test.
@@ -58,6 +58,11 @@ export function resolveAssignmentPoints(
     listGradedTests(each).map((test) => buildPassingResult(each, test)),
   );
   return withTestNames({ ...written, chapters: points }, builtInTests);
+}
+
+function addUnlistedTests(listed: ReadonlyMap<string, number>, tests: readonly GradedTest[]) {
+  const unlisted = tests.filter(({ name }) => !listed.has(name));
+  return new Map([...listed, ...unlisted.map(({ name }) => [name, 0] as const)]);
 }
 
 /** Returns the text of chapters/points.json with all tests. Existing points are kept. */

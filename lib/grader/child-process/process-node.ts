@@ -65,6 +65,7 @@ const privateTimeFactor = 5;
 const minShareForPace = 0.1;
 
 export class ProcessNode extends JsonNode {
+  override readonly isExternal = true;
   private readonly program: ExternalProgram;
   private readonly limits: typeof defaultProcessLimits;
   private readonly connect: typeof spawnWithPipes;

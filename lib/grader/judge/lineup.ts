@@ -12,8 +12,8 @@ import { ValidatingNode } from '../contract/contract.ts';
 import type { RuleCall } from './isolated-rule.ts';
 import { buildGuardedReferenceNode, isolateRule } from './isolated-rule.ts';
 
-export const hasRule = ({ rules }: ByRule, rule: string): boolean =>
-  rules.some(({ name }) => name === rule);
+export const hasRule = (submitted: ByRule | undefined, rule: string): boolean =>
+  submitted?.rules.some(({ name }) => name === rule) ?? false;
 
 /**
  * Returns `node`, which plays every member of the cluster, and `target`, the part with the
@@ -24,14 +24,15 @@ export function buildLineupNode(
   chapter: Chapter,
   { rule, targets }: Pick<Attack, 'rule' | 'targets'>,
   lineup: Lineup,
-  submitted: { readonly node: RaftNode; readonly rules: ByRule },
+  submitted: { readonly node: RaftNode; readonly rules: ByRule | undefined },
   onCall: (call: RuleCall) => void = () => {},
 ): { readonly node: RaftNode; readonly target: ValidatingNode } {
-  // A rule that was renamed, or merged into another, can't be isolated.
+  // A rule that is hidden, renamed, or merged into another, can't be isolated.
   const isIsolated = lineup === 'rule on targets' && hasRule(submitted.rules, rule);
-  const studentNode = isIsolated
-    ? isolateRule(chapter.node, submitted.node, submitted.rules, rule, onCall)
-    : submitted.node;
+  const studentNode =
+    isIsolated && submitted.rules
+      ? isolateRule(chapter.node, submitted.node, submitted.rules, rule, onCall)
+      : submitted.node;
   const target = new ValidatingNode(studentNode, chapter);
   if (lineup === 'node everywhere') return { node: target, target };
 

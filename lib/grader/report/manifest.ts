@@ -76,7 +76,7 @@ export function assignPoints(
       const id = `${chapter}/${test}`;
       const result =
         resultsById.get(id) ?? buildMissingResult(id, chapter, manifest.names?.get(id));
-      scored.push({ ...result, points: computeEarnedPoints(result, maxPoints), maxPoints });
+      scored.push({ ...result, points: isPassed(result) ? maxPoints : 0, maxPoints });
     }
   }
 
@@ -89,18 +89,6 @@ export function assignPoints(
     throw new Error(`The file ${manifest.file} has no entry for ${unlisted.join(', ')}`);
   }
   return scored;
-}
-
-/** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
-const roundingError = 1e-6;
-
-/**
- * A test earns all or nothing, unless it has a `share`, the fraction that it earns as partial
- * credit. That is rounded down to hundredths: 2/3 of 1 point is 0.66.
- */
-function computeEarnedPoints(result: UnscoredResult, maxPoints: number): number {
-  if (result.share === undefined) return isPassed(result) ? maxPoints : 0;
-  return Math.floor(100 * result.share * maxPoints + roundingError) / 100;
 }
 
 const buildMissingResult = (

@@ -40,11 +40,6 @@ export interface TestResult {
   readonly status: TestStatus;
   readonly points: number;
   readonly maxPoints: number;
-  /**
-   * The fraction of its points that the test earns, whatever its status. Without it, a pass earns
-   * all of them, and a failure none.
-   */
-  readonly share?: number;
   /** One line: what is wrong. */
   readonly verdict: string;
   /** For a failure, several lines that help find the mistake. For a pass, what it covers, or ''. */
@@ -53,6 +48,8 @@ export interface TestResult {
   readonly notes?: readonly string[];
   /** Whether the test fails only because a rule is still to be written. */
   readonly waitsForTodo?: true;
+  /** Whether the test fails only because `safety` does, and so shows no mistake of its own. */
+  readonly waitsForSafety?: true;
   /**
    * Why an instructor should review this result: the file may be the wrong one or fail to load, the
    * points may be too high, or the grading computer may be to blame.
@@ -183,12 +180,12 @@ export function tryParseChapterNumber(chapter: string): number | undefined {
 
 /** Returns the failure to look at first among these tests, or undefined if none has any to show. */
 export function findMainFailure<
-  Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details'>,
+  Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details' | 'waitsForSafety'>,
 >(tests: readonly Test[]): Test | undefined {
   const diagnosed = tests.find(({ isMain, finding }) => isMain ?? finding);
   if (diagnosed) return diagnosed;
 
-  const failed = tests.find(({ status }) => status === 'failed');
+  const failed = tests.find(({ status, waitsForSafety }) => status === 'failed' && !waitsForSafety);
   if (failed) return failed;
 
   // A test that never ran is worth showing only if it says why.

@@ -13,8 +13,14 @@ import { formatCheckAssertion, formatGoalAssertion } from './tape-code.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { findWorstFailure } from '../judge/verdict.ts';
-import type { GradedTest } from '../score/score.ts';
-import { paperTest, safetyTest, scoreVerdict, listGradedTests } from '../score/score.ts';
+import type { AttackTest, GradedTest } from '../score/score.ts';
+import {
+  paperTest,
+  safetyTest,
+  scoreVerdict,
+  listGradedTests,
+  listRubricTests,
+} from '../score/score.ts';
 import { buildExplanation } from '../describe/describe.ts';
 import { findThrowStack } from '../diagnose/throw-stack.ts';
 import { renderFullText, renderProblem } from '../render/render.ts';
@@ -25,29 +31,32 @@ import { describeUnchargedFailure } from '../describe/sentences.ts';
 /** The result of a test in which nothing went wrong. */
 export const buildPassingResult = (
   assignment: Assignment,
-  { name, title }: GradedTest,
+  test: GradedTest | AttackTest,
 ): UnscoredResult => ({
-  id: `${assignment.name}/${name}`,
-  name: `${assignment.title}: ${title}`,
+  id: `${assignment.name}/${test.name}`,
+  name: `${assignment.title}: ${test.title}`,
   chapter: assignment.name,
+  ...('attack' in test && { section: 'attacks' }),
   status: 'passed',
   verdict: 'passed',
   details: '',
   milliseconds: 0,
 });
 
-/** Returns a failed result for each test, all with the same verdict. */
+/** Returns a failed result for each built-in test, all with the same verdict. */
 export const failAllTests = (
   assignment: Assignment,
   verdict: string,
   overrides: Partial<UnscoredResult> = {},
 ): UnscoredResult[] =>
-  listGradedTests(assignment).map((test) => ({
-    ...buildPassingResult(assignment, test),
-    status: 'failed',
-    verdict,
-    ...overrides,
-  }));
+  failTests(assignment, listGradedTests(assignment), { verdict, ...overrides });
+
+const failTests = (
+  assignment: Assignment,
+  tests: readonly GradedTest[],
+  failure: Partial<UnscoredResult>,
+): UnscoredResult[] =>
+  tests.map((test) => ({ ...buildPassingResult(assignment, test), status: 'failed', ...failure }));
 
 export interface ResultContext {
   /** The worst failure, with its shortened run and its cause. */
@@ -71,6 +80,7 @@ export interface ResultContext {
   readonly notes?: readonly string[];
 }
 
+/** Returns the results of the goals, `paper`, and `safety`. attack-results.ts adds the attacks. */
 export function buildTestResults(
   assignment: Assignment,
   verdict: Verdict,
@@ -78,7 +88,8 @@ export function buildTestResults(
 ): UnscoredResult[] {
   const { contract: contractBreach, gap: unwrittenRule, milliseconds } = verdict;
   if (unwrittenRule !== undefined) {
-    return failAllTests(assignment, `The rule ${unwrittenRule} is still to be written.`, {
+    return failTests(assignment, listRubricTests(assignment), {
+      verdict: `The rule ${unwrittenRule} is still to be written.`,
       waitsForTodo: true,
     });
   }
@@ -139,10 +150,11 @@ function failForBrokenContract(
   { causeOfContract: cause, source }: ResultContext,
 ): UnscoredResult[] {
   const says = `the node violates the contract: ${breach}`;
-  if (!cause) return failAllTests(assignment, says);
+  const tests = listRubricTests(assignment);
+  if (!cause) return failTests(assignment, tests, { verdict: says });
 
   const explanation = buildExplanation(assignment, { breach: says, cause }, source);
-  return failAllTests(assignment, says, {
+  return failTests(assignment, tests, {
     ...renderFullText(explanation),
     problem: renderProblem(explanation),
     ...locateCause(cause, source),
@@ -224,36 +236,4 @@ function reportFailure(
 function reportCause(cause: Cause, source: GradedSource | undefined): Partial<UnscoredResult> {
   const { rule, paper, condition, step } = cause;
   return { finding: { rule, paper, condition, step }, ...locateCause(cause, source) };
-}
-
-/** Turns a pass of `safety` into a failure. It counts only once the student wrote every rule. */
-export const markWaitingForTodo = (
-  safety: UnscoredResult,
-  unwritten: readonly string[],
-): UnscoredResult => ({
-  ...safety,
-  status: 'failed',
-  verdict: `Not written yet: ${unwritten.join(', ')}. For now, the grader uses our version of each missing rule.`,
-  details: '',
-  waitsForTodo: true,
-});
-
-/**
- * Adjusts the results of an exercise in which reference rules ran in place of unwritten ones.
- * A passed test earns only the fraction (`share`) of its points that matches the written rules,
- * unless attack-results.ts has given it partial credit already. A passed `safety` earns nothing.
- */
-export function markResultsUnfinished(
-  results: readonly UnscoredResult[],
-  unwritten: readonly string[],
-  ruleCount: number,
-): UnscoredResult[] {
-  const share = 1 - unwritten.length / ruleCount;
-  const shareNote = `You have written ${ruleCount - unwritten.length} of ${ruleCount} rules, so a passing test earns only that fraction of its points.`;
-  return results.map((result) => {
-    if (result.status !== 'passed' || result.share !== undefined) return result;
-    return result.id.endsWith(`/${safetyTest.name}`)
-      ? markWaitingForTodo(result, unwritten)
-      : { ...result, share, details: `${result.details} ${shareNote}`.trimStart() };
-  });
 }

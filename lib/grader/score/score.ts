@@ -2,17 +2,25 @@
 // There are three kinds of tests. A goal passes if the cluster gets something done in time, such as
 // electing a leader. `paper` asks that the node neither throws nor contradicts the Raft paper or
 // the dissertation, and `safety` that no run shows it to be unsafe. Both also require some
-// progress. docs/grader.md explains the same for teachers.
+// progress. A chapter also has a test for each of its attacks, which attacks.ts decides. Every test
+// earns all its points or none. docs/grading.md explains the same for teachers.
 
 import type { Assignment } from '../../chapter/assignment.ts';
+import type { Attack } from '../../chapter/attack.ts';
 import type { Trial } from '../../trials/trial.ts';
+import { hasAttacks } from '../judge/attacks.ts';
 import { maxFloods } from '../judge/run-policies.ts';
 import type { Failure, LivenessFailure, Verdict } from '../judge/verdict.ts';
+import { slugify } from './test-name.ts';
 
-/** A test that is worth points: a goal, `paper`, or `safety`. */
+/** A test that is worth points: a goal, `paper`, `safety`, or the test of an attack. */
 export interface GradedTest {
   readonly name: string;
   readonly title: string;
+}
+
+export interface AttackTest extends GradedTest {
+  readonly attack: Attack;
 }
 
 export const paperTest: GradedTest = { name: 'paper', title: 'Otherwise keeps to the paper' };
@@ -21,11 +29,35 @@ export const safetyTest: GradedTest = {
   title: 'Is safe, whatever the network does',
 };
 
-/** Lists the tests of an assignment, in the order in which they are shown. */
-export const listGradedTests = ({ rubric }: Assignment): GradedTest[] => [
+/** Lists the tests that the rubric's runs decide: the goals, `paper`, and `safety`. */
+export const listRubricTests = ({ rubric }: Assignment): GradedTest[] => [
   ...rubric.goals,
   paperTest,
   safetyTest,
+];
+
+/** Lists a test for each attack, with a name such as `survives-a-vote-that-arrives-twice`. */
+export function listAttackTests(assignment: Assignment): AttackTest[] {
+  const attacks = hasAttacks(assignment) ? (assignment.attacks ?? []) : [];
+  return attacks.map((attack) => {
+    const title = `Survives ${attack.name}`;
+    return { name: slugify(title), title, attack };
+  });
+}
+
+/** Lists all built-in tests. Attacks come last, because Gradescope numbers tests by position. */
+export const listGradedTests = (assignment: Assignment): GradedTest[] => [
+  ...listRubricTests(assignment),
+  ...listAttackTests(assignment),
+];
+
+/**
+ * Lists the tests that an attacked node passes only together with `safety`. The first goals
+ * (`rubric.idea`) are not among them, because `safety` itself requires those.
+ */
+export const listTestsNeedingSafety = ({ rubric }: Assignment): GradedTest[] => [
+  ...rubric.goals.filter((goal) => !rubric.idea.includes(goal)),
+  paperTest,
 ];
 
 /** Why a test fails: a run, or a sentence if no single run shows it. Undefined if it passes. */

@@ -15,7 +15,7 @@ import { assessNode } from '../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { findTypeMistakes } from '../../../lib/type-check/type-mistakes.ts';
-import { settleForSafeNode } from '../../../lib/grader/score/attack-credit.ts';
+import { settleForSafeNode } from '../../../lib/grader/score/attacks.ts';
 import { readPackageFile } from '../../../lib/files/root.ts';
 import { createInProcessWorkers } from '../../apps/cli/in-process.ts';
 import { loadExercise } from '../../bugs/edited.ts';
