@@ -21,13 +21,14 @@ import {
   sanitizeLines,
 } from './sanitize.ts';
 import { formatChapterName } from './manifest.ts';
-import { splitIntoSections } from './sections.ts';
+import { isExplainedByCaption, listTestsInOrder, splitIntoSections } from './sections.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
 h3 { margin-bottom: 0.5rem }
 ul { list-style: none; margin-top: 0; padding: 0 }
 li > p, li > details { margin: 0 0 0.5rem 1.25rem; color: #555 }
+.caption { margin: 0; font-style: italic }
 summary { cursor: pointer }
 .passed { color: #1a7f37 }
 .failed { color: #cf222e }
@@ -94,10 +95,7 @@ const hasFailure = (tests: readonly TestResult[]) =>
 function renderChapter(chapterTests: readonly TestResult[]): string[] {
   const sections = splitIntoSections(chapterTests);
   const main = findMainFailure(chapterTests);
-  const explained = selectFailuresToExplain(
-    sections.flatMap(({ tests }) => tests),
-    main,
-  );
+  const explained = selectFailuresToExplain(listTestsInOrder(sections), main);
 
   const renderEntry = (test: TestResult): string[] => {
     if (test === main) {
@@ -110,11 +108,14 @@ function renderChapter(chapterTests: readonly TestResult[]): string[] {
     return [`<li>${renderLabel(test)}`, ...remarks, ...renderNotes({ ...test, notes }), '</li>'];
   };
 
-  const list = sections.flatMap(({ heading, tests }) => [
+  const list = sections.flatMap(({ heading, groups }) => [
     ...(heading === undefined ? [] : [`<h3>${heading}</h3>`]),
-    '<ul>',
-    ...tests.flatMap(renderEntry),
-    '</ul>',
+    ...groups.flatMap(({ caption, tests }) => [
+      ...(caption === undefined ? [] : [`<p class="caption">${caption}</p>`]),
+      '<ul>',
+      ...tests.flatMap(renderEntry),
+      '</ul>',
+    ]),
   ]);
   return main ? [...list, ...renderMainFailure(main)] : list;
 }
@@ -127,7 +128,8 @@ function selectFailuresToExplain(
   const seenReasons = new Set(main ? [formatReason(main)] : []);
   const selected = new Set<TestResult>();
   for (const test of tests) {
-    if (isPassed(test) || seenReasons.has(formatReason(test))) continue;
+    if (isPassed(test) || isExplainedByCaption(test)) continue;
+    if (seenReasons.has(formatReason(test))) continue;
     if (main && repeatsMainFailure(test, main)) continue;
 
     seenReasons.add(formatReason(test));

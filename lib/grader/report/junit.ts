@@ -54,14 +54,15 @@ function renderSuite(
 
 /** A test case has no place for its points or its section, so the suite's output lists them. */
 function formatPointsList(chapterTests: readonly TestResult[]): string {
-  const paragraphs = splitIntoSections(chapterTests).map(({ heading, tests }) => {
-    const lines = tests.map(
-      (test) => `${isPassed(test) ? '✓' : '✗'} ${formatNameWithPoints(test)}`,
-    );
-    return (heading === undefined ? lines : [heading, ...lines]).join('\n');
+  const paragraphs = splitIntoSections(chapterTests).map(({ heading, groups }) => {
+    const lines = groups.flatMap(({ caption, tests }) => [caption, ...tests.map(formatListEntry)]);
+    return [heading, ...lines].filter((line) => line !== undefined).join('\n');
   });
   return paragraphs.join('\n\n');
 }
+
+const formatListEntry = (test: TestResult): string =>
+  `${isPassed(test) ? '✓' : '✗'} ${formatNameWithPoints(test)}`;
 
 const countTests = (tests: readonly TestResult[]) => ({
   tests: String(tests.length),

@@ -1,7 +1,8 @@
 // Arranges a chapter's tests so that a student can see where the points come from. First come the
 // tests that stand by themselves, such as the first goal and a course's own tests. Then the attacks
 // (scripted runs that each target one rule), and then `safety` with the tests that need it. Each of
-// those two sections has a heading with its total.
+// those two sections has a heading with its total. In a section, the tests that only wait for
+// something else come last, under a caption, so that they don't read as further mistakes.
 
 import { safetyTest } from '../score/score.ts';
 import type { TestResult } from './report.ts';
@@ -10,6 +11,13 @@ import { formatScore } from './report.ts';
 export interface Section {
   /** Such as `Attacks: 10 of 12 points`. The tests that stand by themselves have no heading. */
   readonly heading?: string;
+  /** The tests, in groups. No group is empty. */
+  readonly groups: readonly TestGroup[];
+}
+
+interface TestGroup {
+  /** Says what these tests wait for. The tests that have a result of their own have no caption. */
+  readonly caption?: string;
   readonly tests: readonly TestResult[];
 }
 
@@ -19,18 +27,52 @@ export function splitIntoSections(chapterTests: readonly TestResult[]): Section[
     chapterTests.filter(({ section }) => section === wanted);
   const withHeading = (title: string, tests: readonly TestResult[]): Section => ({
     heading: `${title}: ${formatScore(tests)}`,
-    tests,
+    groups: groupByWaiting(tests),
   });
 
   const safetyFirst = testsIn('safety').toSorted(
     (one, other) => Number(isSafetyResult(other)) - Number(isSafetyResult(one)),
   );
   const sections = [
-    { tests: testsIn(undefined) },
+    { groups: withoutEmpty([{ tests: testsIn(undefined) }]) },
     withHeading('Attacks', testsIn('attacks')),
     withHeading('Safety, and the tests that need it', safetyFirst),
   ];
-  return sections.filter(({ tests }) => tests.length > 0);
+  return sections.filter(({ groups }) => groups.length > 0);
 }
+
+function groupByWaiting(tests: readonly TestResult[]): TestGroup[] {
+  return withoutEmpty([
+    { tests: tests.filter((test) => !test.waitsForTodo && !test.waitsForSafety) },
+    {
+      caption: 'Waiting for rules that are not written yet:',
+      tests: tests.filter((test) => test.waitsForTodo),
+    },
+    {
+      caption: 'Waiting for the safety test to pass:',
+      tests: tests.filter((test) => test.waitsForSafety && !test.waitsForTodo),
+    },
+  ]);
+}
+
+const withoutEmpty = (groups: readonly TestGroup[]) =>
+  groups.filter(({ tests }) => tests.length > 0);
+
+/**
+ * Whether a list can leave out a test's verdict. An attack that waits for `safety` keeps it, since
+ * it says why, and the tests of the whole node keep the list of unwritten rules.
+ */
+export function isExplainedByCaption({
+  section,
+  waitsForSafety,
+  waitsForTodo,
+}: TestResult): boolean {
+  if (section === 'safety') return waitsForSafety === true;
+  return section === 'attacks' && waitsForTodo === true;
+}
+
+/** The tests in the order in which the sections show them. */
+export const listTestsInOrder = (sections: readonly Section[]): TestResult[] =>
+  sections.flatMap(({ groups }) => groups).flatMap(({ tests }) => tests);
 
 const isSafetyResult = ({ id, chapter }: TestResult) => id === `${chapter}/${safetyTest.name}`;

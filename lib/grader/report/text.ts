@@ -19,7 +19,7 @@ import {
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { splitIntoSections } from './sections.ts';
+import { isExplainedByCaption, splitIntoSections } from './sections.ts';
 
 const maxColumns = 80;
 
@@ -101,12 +101,27 @@ function selectFailuresToExplain(
   report: Report,
 ): TestResult[] {
   const mainFailures = main ? [main] : [];
-  const withRuns = tests.filter((test) => test !== main && test.command !== undefined);
+  const withRuns = tests.filter(
+    (test) => test !== main && test.command !== undefined && !isLesserAttack(test, tests),
+  );
   const distinct = withRuns.filter((test, position) => {
     const mainAndEarlier = [...mainFailures, ...withRuns.slice(0, position)];
     return !mainAndEarlier.some((other) => isSameMistake(test, other, report));
   });
   return [...distinct, ...mainFailures];
+}
+
+/**
+ * One mistake often loses several attacks, and fails `safety`, too. So a lost attack is explained
+ * only if it is its chapter's main failure, or if it is the first and no failure was diagnosed, as
+ * in an unfinished exercise.
+ */
+function isLesserAttack(test: TestResult, tests: readonly TestResult[]): boolean {
+  if (test.section !== 'attacks') return false;
+
+  const chapterTests = tests.filter(({ chapter }) => chapter === test.chapter);
+  const firstLoss = chapterTests.find(({ section, command }) => section === 'attacks' && command);
+  return test !== (chapterTests.find(({ isMain }) => isMain) ?? firstLoss);
 }
 
 /** Whether two chapters' main failures are one bug in one file, even if their steps differ. */
@@ -128,9 +143,12 @@ function formatNeverRan(line: string): string[] {
 }
 
 function formatSections(chapterTests: readonly TestResult[], seenTexts: Set<string>): string[] {
-  return splitIntoSections(chapterTests).flatMap(({ heading, tests }) => [
+  return splitIntoSections(chapterTests).flatMap(({ heading, groups }) => [
     ...(heading === undefined ? [] : ['', `  ${applyStyle('strong', heading)}`]),
-    ...formatTestList(tests, seenTexts),
+    ...groups.flatMap(({ caption, tests }) => [
+      ...(caption === undefined ? [] : [`  ${caption}`]),
+      ...formatTestList(tests, seenTexts),
+    ]),
   ]);
 }
 
@@ -151,6 +169,7 @@ function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   const lines = [`  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`];
   if (status === 'missing') return [`${lines.join(' ')}: ${sanitizeLine(verdict)}`];
   if (status === 'passed' && !details) return lines;
+  if (isExplainedByCaption(test)) return lines;
 
   const text = status === 'passed' ? details : verdict;
   if (seenTexts.has(text)) return lines;

@@ -26,8 +26,8 @@ const unsafeReport = {
   submission: 'ada',
   tests: [
     buildTest('elects'),
-    buildTest('stays', 'safety', needsSafety),
-    buildTest('paper', 'safety', needsSafety),
+    buildTest('stays', 'safety', needsSafety, { waitsForSafety: true }),
+    buildTest('paper', 'safety', needsSafety, { waitsForSafety: true }),
     buildTest('safety', 'safety', 'C votes twice.', { isMain: true, details: 'In step 4.' }),
     buildTest('survives-delay', 'attacks'),
     buildTest('survives-rivals', 'attacks', 'C votes for both.'),
@@ -51,8 +51,8 @@ test('the text lists the attacks, and then safety and the tests that need it', (
 
   Safety, and the tests that need it: 0 of 6 points
   ✗ safety (0 of 2)
+  Waiting for the safety test to pass:
   ✗ stays (0 of 2)
-    │ This test needs safety.
   ✗ paper (0 of 2)
 
 ✗ safety
@@ -66,10 +66,25 @@ test('the text lists the attacks, and then safety and the tests that need it', (
   t.end();
 });
 
+test('the text explains a lost attack in full only if no other failure shows the mistake', (t) => {
+  const lose = (name, fields = {}) =>
+    buildTest(name, 'attacks', `It loses ${name}.`, { command: `run ${name}`, ...fields });
+  const unsafe = buildTest('safety', 'safety', 'Unsafe.', { isMain: true, command: 'run safety' });
+  const unwritten = buildTest('elects', undefined, 'Not written yet.', { waitsForTodo: true });
+  // An explanation ends with "See this run: run safety".
+  const listExplained = (...tests) =>
+    write('text', { submission: 'ada', tests }).match(/(?<=: run )\w+/g);
+
+  t.deepEqual(listExplained(unsafe, lose('a'), lose('b')), ['safety']);
+  t.deepEqual(listExplained(lose('a'), lose('b', { isMain: true })), ['b']);
+  t.deepEqual(listExplained(unwritten, lose('a'), lose('b')), ['a']);
+  t.end();
+});
+
 for (const format of ['html', 'tap', 'junit']) {
   test(`${format} has each test and its points under the heading of its section`, (t) => {
     // A heading ends with ": 2 of 4 points", and a test looks like "stays (0 of 2".
-    const outline = write(format).match(/(Attacks|Safety).*?points|[\w-]+ \(\d of \d/g);
+    const outline = write(format).match(/(Attacks|Safety).*?points|Waiting.*?:|[\w-]+ \(\d of \d/g);
 
     t.deepEqual(outline, [
       'elects (2 of 2',
@@ -78,6 +93,7 @@ for (const format of ['html', 'tap', 'junit']) {
       'survives-rivals (0 of 2',
       'Safety, and the tests that need it: 0 of 6 points',
       'safety (0 of 2',
+      'Waiting for the safety test to pass:',
       'stays (0 of 2',
       'paper (0 of 2',
     ]);
