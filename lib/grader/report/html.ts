@@ -21,13 +21,19 @@ import {
   sanitizeLines,
 } from './sanitize.ts';
 import { formatChapterName } from './manifest.ts';
-import { isExplainedByCaption, listTestsInOrder, splitIntoSections } from './sections.ts';
+import {
+  isExplainedByCaption,
+  isWaiting,
+  listTestsInOrder,
+  splitIntoSections,
+} from './sections.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
 h3 { margin-bottom: 0.5rem }
 ul { list-style: none; margin-top: 0; padding: 0 }
 li > p, li > details { margin: 0 0 0.5rem 1.25rem; color: #555 }
+h3[id] { border-top: 1px solid #ccc; padding-top: 1rem }
 .caption { margin: 0; font-style: italic }
 summary { cursor: pointer }
 .passed { color: #1a7f37 }
@@ -155,7 +161,7 @@ function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
 }
 
 const renderMainFailure = (test: TestResult): string[] => [
-  `<h3 id="${anchorOf(test)}">What is wrong: ${toHtmlLine(test.name)}</h3>`,
+  `<h3 id="${anchorOf(test)}">${renderMark(test)} ${toHtmlLine(test.name)}</h3>`,
   `<pre>${escapeXml(explainTest(test))}</pre>`,
   ...renderRun(test),
 ];
@@ -186,9 +192,13 @@ const renderRun = (test: TestResult): string[] => [
 /** A test's ID in a form that is safe in a link and in a file's name: `03-voting-safety`. */
 const anchorOf = ({ id }: TestResult): string => id.replace(/[^\w+-]/g, '-');
 
-function renderLabel(test: TestResult): string {
-  const mark = isPassed(test) ? '<span class="passed">✓</span>' : '<span class="failed">✗</span>';
-  return `${mark} ${escapeXml(formatNameWithPoints(test))}`;
+const renderLabel = (test: TestResult): string =>
+  `${renderMark(test)} ${escapeXml(formatNameWithPoints(test))}`;
+
+/** Only a mistake is red. */
+function renderMark(test: TestResult): string {
+  if (isPassed(test)) return '<span class="passed">✓</span>';
+  return isWaiting(test) ? '✗' : '<span class="failed">✗</span>';
 }
 
 const renderNotes = (test: TestResult): string[] =>

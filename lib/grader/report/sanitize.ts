@@ -49,9 +49,12 @@ export function explainTest(test: TestResult, limit?: number): string {
     .join('\n\n');
 }
 
+export const formatTestPoints = ({ points, maxPoints }: TestResult): string =>
+  `(${points} of ${maxPoints})`;
+
 /** A test's label in a list: `Voting: one vote a term (2 of 2)`. */
 export const formatNameWithPoints = (test: TestResult): string =>
-  `${sanitizeLine(test.name)} (${test.points} of ${test.maxPoints})`;
+  `${sanitizeLine(test.name)} ${formatTestPoints(test)}`;
 
 export const formatTestNotes = ({ notes = [] }: TestResult): string[] =>
   notes.map((note) => `Note: ${sanitizeLine(note, 1000)}`);

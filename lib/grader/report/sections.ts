@@ -41,9 +41,13 @@ export function splitIntoSections(chapterTests: readonly TestResult[]): Section[
   return sections.filter(({ groups }) => groups.length > 0);
 }
 
+/** Whether a test fails without showing a mistake of its own. */
+export const isWaiting = ({ waitsForSafety, waitsForTodo }: TestResult): boolean =>
+  waitsForSafety === true || waitsForTodo === true;
+
 function groupByWaiting(tests: readonly TestResult[]): TestGroup[] {
   return withoutEmpty([
-    { tests: tests.filter((test) => !test.waitsForTodo && !test.waitsForSafety) },
+    { tests: tests.filter((test) => !isWaiting(test)) },
     {
       caption: 'Waiting for rules that are not written yet:',
       tests: tests.filter((test) => test.waitsForTodo),

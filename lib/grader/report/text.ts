@@ -15,11 +15,11 @@ import {
 import {
   explainTest,
   formatTestNotes,
-  formatNameWithPoints,
+  formatTestPoints,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { isExplainedByCaption, splitIntoSections } from './sections.ts';
+import { isExplainedByCaption, isWaiting, splitIntoSections } from './sections.ts';
 
 const maxColumns = 80;
 
@@ -165,8 +165,7 @@ function formatTestList(tests: readonly TestResult[], seenTexts: Set<string>): s
  */
 function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   const { status, verdict, details } = test;
-  const { mark, style } = marks[status];
-  const lines = [`  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`];
+  const lines = formatNameAndPoints(test);
   if (status === 'missing') return [`${lines.join(' ')}: ${sanitizeLine(verdict)}`];
   if (status === 'passed' && !details) return lines;
   if (isExplainedByCaption(test)) return lines;
@@ -177,6 +176,16 @@ function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
 
   const safeText = status === 'passed' ? sanitizeLine(text, 1000) : sanitizeLine(text);
   return [...lines, ...wrapInMargin(safeText, '    │ ')];
+}
+
+/** Returns one line, or two if the points don't fit after the name. Only a mistake is red. */
+function formatNameAndPoints(test: TestResult): string[] {
+  const { mark, style } = marks[test.status];
+  const name = `  ${isWaiting(test) ? mark : applyStyle(style, mark)} ${sanitizeLine(test.name)}`;
+  const points = formatTestPoints(test);
+
+  const line = `${name} ${points}`;
+  return displayWidthOf(line) > maxColumns ? [name, `    ${points}`] : [line];
 }
 
 /** Formats one failure in full: its name, its explanation, and the commands that open its run. */
@@ -258,11 +267,21 @@ function wrapInMargin(line: string, margin: string): string[] {
   });
 }
 
+/** The score counts these tests as failed, which would suggest as many mistakes. */
+function describeWaitForSafety(tests: readonly TestResult[]): string[] {
+  const count = tests.filter(({ waitsForSafety }) => waitsForSafety).length;
+  if (count === 0) return [];
+  return [
+    `${count === 1 ? '1 test fails' : `${count} tests fail`} only because the safety test does.`,
+  ];
+}
+
 function formatScoreLines({ seed, tests }: Report): string[] {
   const count = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
   const counts = `${count('passed')} passed, ${count('failed')} failed, ${count('missing')} never ran`;
   const isSuccess = tests.length > 0 && tests.every(isPassed);
   return [
+    ...describeWaitForSafety(tests),
     applyStyle(isSuccess ? 'good' : 'bad', `${formatScore(tests)}: ${counts}.`),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];

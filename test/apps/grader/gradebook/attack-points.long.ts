@@ -57,6 +57,6 @@ test('an exercise that is only slow loses points, and its problem is an attack',
 
   const { summary } = await gradeClass('5', { 'slow.ts': slow });
 
-  // It loses four of the six attacks, which are worth 3, 3, 2, and 2 points.
-  t.match(summary, /^"slow",30,40,\d+,\d+,"[^,]*attack/m);
+  // It loses four of the six attacks, which are worth 3, 3, 3, and 2 points.
+  t.match(summary, /^"slow",29,40,\d+,\d+,"The rule check-consistency loses the attack/m);
 });

@@ -20,7 +20,14 @@ test('the main failure follows the list, and one exception that fails several te
   const page = formatHtmlReport({ submission: 'ada', tests });
 
   const namesAndExceptions = page.replace(/<\/?span.*?>/g, '').match(/[✓✗] \w+|it throws/g);
-  t.deepEqual(namesAndExceptions, ['✓ good', '✗ late', '✗ early', '✗ other', 'it throws']);
+  t.deepEqual(namesAndExceptions, [
+    '✓ good',
+    '✗ late',
+    '✗ early',
+    '✗ other',
+    '✗ early',
+    'it throws',
+  ]);
   t.end();
 });
 

@@ -60,9 +60,19 @@ test('the text lists the attacks, and then safety and the tests that need it', (
   │
   │ In step 4.
 
+2 tests fail only because the safety test does.
 4 of 12 points: 2 passed, 4 failed, 0 never ran.
 `,
   );
+  t.end();
+});
+
+test("in the text, points that don't fit after a long name get their own line", (t) => {
+  const name = 'Partitions: Survives a partition that leaves the leader one follower of four';
+
+  const text = write('text', { submission: 'ada', tests: [buildTest(name, 'attacks')] });
+
+  t.ok(text.includes(`  ✓ ${name}\n    (2 of 2)\n`));
   t.end();
 });
 
