@@ -1,6 +1,6 @@
 // An attack is a short script in which the network tries to make one rule of a student's exercise
 // misbehave, for example by delivering a vote twice. The same script measures the student's
-// progress, explains a failure, runs as a tape test, and earns a share of the points.
+// progress, explains a failure, runs as a tape test, and is worth points.
 //
 // Scripts drive the cluster with `Run` (../cluster/run.ts) and attack-moves.ts. The usual moves:
 // - `run.timeout` fires a node's election timer, unless the call names another timer.
@@ -62,10 +62,7 @@ export interface AttackStory {
    * Returns false if the run takes another course.
    */
   readonly harm?: () => string | false;
-  /**
-   * Set if the node is only slower or more wasteful than it should be, which costs a safe exercise
-   * no points.
-   */
+  /** Set if the node is only slower or more wasteful than it should be. */
   readonly isOnlySlower?: true;
   /** The number of the step at fault. The default is the latest step in which the rule ran. */
   readonly step?: number;

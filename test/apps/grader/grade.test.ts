@@ -18,7 +18,7 @@ import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { computeExerciseStatus } from '../../../lib/grader/exercise-status.ts';
 import { reportFormats } from '../../../lib/grader/report/formats.ts';
-import { describePartialCredit } from '../../../lib/grader/report/partial-credit.ts';
+import { validatePointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { buildPassingResult } from '../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../lib/grader/score/score.ts';
@@ -178,29 +178,14 @@ test('if the type checker does not finish, the tests pass, but the exercise is n
   }
 });
 
-test('if a course hides the safety test, every format still explains partial credit', async (t) => {
-  // An attack is a run that targets one rule. A node that fails the safety test gets a share of the
-  // other tests' points, which depends on how many attacks it survives.
-  const attacks = [{ name: 'a secret', rule: 'vote', status: 'survived' }];
-  const results = allPassed.map((result) => {
-    if (result.id === '01-roles/safety') {
-      const notes = [describePartialCredit(attacks), 'A secret.'];
-      return { ...result, status: 'failed', attacks, notes };
-    }
-    const status = result.id === '01-roles/paper' ? 'failed' : result.status;
-    return { ...result, status, share: 0.5 };
-  });
-  const course = { ...(await loadCourse(undefined, [roles])), hidden: ['01-roles/safety'] };
+test("while a todo is left, a course's tests fail, and say what is unwritten", async (t) => {
+  const waiting = { status: 'failed', verdict: 'Not written yet: vote.', waitsForTodo: true };
+  const results = allPassed.map((each) => ({ ...each, ...waiting }));
+  const points = validatePointsManifest({ [roles.name]: { safety: 4, own: 2 } }, 'points.json');
+  const course = { ...(await loadCourse(undefined, [roles])), points };
 
-  const report = await gradeWith(() => ({ results }), { course });
+  const { tests } = await gradeWith(() => ({ results }), { course });
 
-  // Gradescope's file also has entries that only the instructor sees.
-  const gradescopeTests = JSON.parse(reportFormats.gradescope.write(report)).tests;
-  const visibleTests = gradescopeTests.filter(({ visibility }) => visibility === 'visible');
-  for (const [format, { write }] of Object.entries(reportFormats)) {
-    const seenByStudent = format === 'gradescope' ? JSON.stringify(visibleTests) : write(report);
-    t.match(seenByStudent, /survives 1 of 1 attacks/, format);
-    t.doesNotMatch(seenByStudent, /secret/, format);
-  }
-  t.match(JSON.stringify(gradescopeTests), /secret/, 'the instructor sees the other notes');
+  const { status, verdict, waitsForTodo } = tests.find(({ id }) => id === '01-roles/own');
+  t.deepEqual({ status, verdict, waitsForTodo }, waiting);
 });

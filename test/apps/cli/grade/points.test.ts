@@ -142,7 +142,7 @@ longTest(
   },
 );
 
-test('a points.json from an earlier release, with fewer tests, keeps its points and total', (t) => {
+test('a points.json from an earlier release, with fewer tests, keeps its total', (t) => {
   // The chapter now has more tests than these four. The others must add nothing to the total.
   const oldPoints = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
   const manifest = validatePointsManifest({ [voting.name]: oldPoints }, 'points.json');
@@ -156,7 +156,7 @@ test('a points.json from an earlier release, with fewer tests, keeps its points 
 
   const pointsOfFirstFour = tests.slice(0, 4).map(({ points }) => points);
   const total = 1 + 0 + 2.5 + 7;
-  t.deepEqual(pointsOfFirstFour, Object.values(oldPoints));
+  t.deepEqual(pointsOfFirstFour, [1, 0, 2.5, 7 - total / 2], 'the attacks get half, from safety');
   t.deepEqual(computeScore(tests), { points: total, maxPoints: total });
   t.end();
 });

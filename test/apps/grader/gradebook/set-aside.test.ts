@@ -9,13 +9,21 @@ import test from 'tape';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
+import { listAttackTests } from '../../../../lib/grader/score/score.ts';
+import { chapterNamed } from '../../../support.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-// In this course, chapter 1 has four tests of one point each.
+// In this course, chapter 1 has four tests of one point each. Its attacks are worth nothing.
 const testNames = ['leader-crashes', 'recovery', 'paper', 'safety'];
-const points = { '01-roles': Object.fromEntries(testNames.map((name) => [name, 1])) };
+const attackTests = listAttackTests(chapterNamed('01-roles'));
+const points = {
+  '01-roles': {
+    ...Object.fromEntries(testNames.map((name) => [name, 1])),
+    ...Object.fromEntries(attackTests.map(({ name }) => [name, 0])),
+  },
+};
 const course = createFolderWith({ 'points.json': JSON.stringify(points) });
 
 /** An exercise that `grade` below gives these points. `draft` only makes its text different. */

@@ -25,8 +25,8 @@ const misreportFired = (text: string, fired: string) =>
 test('a safe node that loses an attack gains no points by reporting a malformed `fired`', async (t) => {
   // The rule prepare now starts a term even if the node has no value to propose.
   const faulty = withEdits(readMergedSolution(paxos), [['me.wanted !== null', 'true']]);
-  // It loses an attack on that rule, which costs 1 of the chapter's 10 points.
-  const expectedPoints = 9;
+  // It loses an attack on that rule, which costs a quarter of one of the chapter's 10 points.
+  const expectedPoints = 9.75;
 
   t.equal(await computePoints(faulty), expectedPoints);
   for (const fired of ['5', '[null]']) {

@@ -1,7 +1,6 @@
 // An attack is a scripted run that exposes a mistake in one rule. These tests check what attacks
-// earn and cost. Chapter 3 has 7 attacks and 30 points, of which the test `safety` has 15. A node
-// that fails `safety` gets 1/8 of the other 15 for each attack that it survives. A safe node that
-// loses an attack fails the test `paper`, which has 2 points, unless it is merely slower there.
+// earn and cost. Chapter 3 has 30 points: 12 for its 7 attacks, 3 for its first goal, and 15 for
+// `safety` and the tests that need it.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,8 +17,9 @@ import { beaten } from '../../../../lib/chapter/attack.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
 import { reportFormats } from '../../../../lib/grader/report/formats.ts';
-import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
+import { assignPoints, validatePointsManifest } from '../../../../lib/grader/report/manifest.ts';
+import type { TestResult } from '../../../../lib/grader/report/report.ts';
+import { isPassed, computeScore, findMainFailure } from '../../../../lib/grader/report/report.ts';
 import { gradeInProcess } from '../../../apps/cli/in-process.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
@@ -48,14 +48,14 @@ test('an attempt earns at least as much as a todo, and the same from the command
   const folder = createFolderWith({});
   const file = join(folder, 'exercise.ts');
   const flags = ['--chapter', '3', '--skip-types', '--runs', folder];
-  // The other rules survive their 4 attacks, which earns 4/8 of 15 points.
+  // The other rules survive their 4 attacks, which are worth 2 + 2 + 1 + 1 points.
   const cases = [
-    { condition: undefined, points: 7.5 },
-    { condition: 'false', points: 7.5 },
+    { condition: undefined, points: 6 },
+    { condition: 'false', points: 6 },
     // This condition throws.
-    { condition: 'reply.no.such', points: 7.5 },
-    // This survives a fifth attack. 5/8 of 15 is 9.375, but each test's points are rounded down.
-    { condition: 'reply.voteGranted', points: 9.36 },
+    { condition: 'reply.no.such', points: 6 },
+    // This survives a fifth attack, and reaches the first goal.
+    { condition: 'reply.voteGranted', points: 6 + 2 + 3 },
   ];
 
   for (const { condition, points } of cases) {
@@ -70,26 +70,77 @@ test('an attempt earns at least as much as a todo, and the same from the command
   }
 });
 
-test('every format explains partial credit, and only once', (t) => {
+/** Maps the name of each failed test, without its chapter, to its result. */
+const failuresOf = ({ tests }) =>
+  new Map<string, TestResult>(
+    tests.filter((each) => !isPassed(each)).map((each) => [each.id.split('/')[1], each]),
+  );
+
+const hideRules = ({ init, step }) => ({ init, step });
+
+test('an unsafe node keeps its first goal and its survived attacks, and the rest waits', (t) => {
   const report = grade(votesTwice, 3);
 
-  // "The node survives 6 of 7 attacks. … each of the other built-in tests earns 6/8 of its points,
-  // whether that test passes or fails."
-  const survived = `${voting.attacks.length - 1} of ${voting.attacks.length} attacks`;
-  const explanation = new RegExp(
-    `survives ${survived}[^]*? 6/8 of its points,\\s+whether that test passes or fails`,
+  const failures = failuresOf(report);
+  const waiting = [...failures.keys()].filter((name) => failures.get(name).waitsForSafety);
+  const section = report.tests.filter((each) => each.section === 'safety');
+  t.equal(report.points, 3 + 12 - 2);
+  t.deepEqual(waiting, ['recovery', 'scattered-terms', 'steady-leader', 'even-split', 'paper']);
+  t.match(failures.get('recovery').verdict, /waits for the safety test/);
+  t.deepEqual(computeScore(section), { points: 0, maxPoints: 15 });
+  t.match(failures.get('survives-two-candidates-in-one-term').verdict, /rule grant-vote loses/);
+  t.equal(findMainFailure(report.tests), failures.get('safety'));
+  t.end();
+});
+
+test('a goal that is missed says so, even if it also needs safety', (t) => {
+  const neverVotes = voting.node.edited('grant-vote', (rule) => ({ ...rule, on: [] }));
+
+  const failures = failuresOf(grade(neverVotes, 3));
+
+  t.ok(failures.has('safety'));
+  t.notOk(failures.get('recovery').waitsForSafety);
+  t.end();
+});
+
+test('while a todo is left, the tests of the whole node name every unwritten rule', async (t) => {
+  const { 'grant-vote': _, 'count-vote': __, ...otherRules } = correctCode;
+  const text = writeExercise(voting, otherRules);
+  const source = { file: 'exercise.ts', text };
+
+  const results = assessNode(voting, await loadExercise(voting, text), 1, { source }).unexplained();
+
+  const ofWholeNode = results.filter(({ section }) => section !== 'attacks');
+  t.deepEqual(
+    ofWholeNode.map(({ verdict, waitsForTodo }) => [verdict, waitsForTodo]),
+    Array(7).fill(['Not written yet: grant-vote, count-vote.', true]),
   );
-  for (const [name, { write }] of Object.entries(reportFormats)) {
-    const output = write(report);
+  t.equal(results.filter(isPassed).length, 3, 'the attacks on the other two rules');
+});
 
-    t.match(output, explanation, name);
-    // TAP repeats a chapter's main failure for the reporters that skip subtests.
-    if (name !== 'tap') t.equal(output.match(/of \d+ attacks/g).length, 1, name);
-  }
+test('a todo that nothing reaches costs no points', (t) => {
+  const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
 
-  for (const { write } of [reportFormats.text, reportFormats.html]) {
-    t.match(write(report), /^[^✓✗]*6\/8/, 'the explanation comes before the first ✓ or ✗');
-  }
+  const results = assessNode(voting, voting.node, 1, { source }).unexplained();
+
+  t.ok(results.every(isPassed));
+  t.end();
+});
+
+test('a node that is not attacked earns the attacks with safety, and its goals as run', (t) => {
+  const gradeUnattacked = (node) => assessNode(voting, node, 1, { attacks: [] }).unexplained();
+
+  const ofSafeNode = gradeUnattacked(voting.node);
+  const ofUnsafeNode = gradeUnattacked(votesTwice);
+
+  t.ok(ofSafeNode.every(isPassed));
+  t.match(ofSafeNode.at(-1).details, /^Not played/);
+  t.deepEqual(
+    ofUnsafeNode.filter(isPassed).map(({ id }) => id),
+    voting.rubric.goals.map(({ name }) => `03-voting/${name}`),
+  );
+  t.match(ofUnsafeNode.at(-1).verdict, /^Not played/);
+  t.notOk(ofUnsafeNode.some(({ section }) => section === 'safety'));
   t.end();
 });
 
@@ -116,7 +167,7 @@ test('attacks are reported first, and a lost attack makes the smoke test unneces
  * Grades our own node, which is safe, with a single attack named "a trap". In it, B gets a request
  * for its vote in step 2, and then `finish` decides the outcome: `beaten` makes the node lose.
  */
-function gradeWithTrap(finish, options = {}) {
+function gradeWithTrap(finish, options = {}, node = voting.node) {
   const play = (run) => {
     run.timeout('A');
     run.deliver('RequestVote', 'A', 'B');
@@ -124,47 +175,43 @@ function gradeWithTrap(finish, options = {}) {
   };
   const chapter = { ...voting, attacks: [{ ...voting.attacks[0], name: 'a trap', play }] };
 
-  const { results } = assessNode(chapter, voting.node, 1, options).explained();
+  const { results } = assessNode(chapter, node, 1, options).explained();
+  const written = { [voting.name]: { safety: 28, 'survives-a-trap': 2 } };
+  const points = resolveAssignmentPoints([chapter], validatePointsManifest(written, 'points.json'));
   return {
     submission: 'ours',
-    tests: assignPoints(resolveAssignmentPoints([voting]), [voting.name], results),
+    tests: assignPoints(points, [voting.name], results),
   };
 }
 
 /** What the student is told about the loss. */
 const story = { network: 'A asks.', node: 'Your B answers.', risk: 'C is left out.' };
 
-test('a safe node that loses an attack fails paper, and gets the story and a saved run', (t) => {
+test('a safe node that loses an attack fails only its test, and gets the story and a saved run', (t) => {
   const folder = createFolderWith({});
-  const showAttack = ({ trace, step }) => writeRunTraceText(trace, { folder }, step);
+  const showAttack = ({ trace, step }, name) => writeRunTraceText(trace, { folder }, step, name);
 
   const report = gradeWithTrap(() => beaten(story), { showAttack });
 
-  t.equal(computeScore(report.tests).points, 30 - 2);
-  //   │ The node loses the attack "a trap".
+  t.deepEqual([...failuresOf(report).keys()], ['survives-a-trap']);
+  //   │ The rule grant-vote loses the attack "a trap".
   //   │
   //   │ A asks. Your B answers. C is left out.
-  // See this run: npx raft-notebook run …/03-voting/attack.trace.jsonl --step 2
+  // See this run: npx raft-notebook run …/03-voting/survives-a-trap.trace.jsonl --step 2
   t.match(
     reportFormats.text.write(report),
     /"a trap"[^]*C is left out\.\nSee this run: .* --step 2/,
   );
-  t.ok(existsSync(join(folder, '03-voting/attack.trace.jsonl')));
+  t.ok(existsSync(join(folder, '03-voting/survives-a-trap.trace.jsonl')));
   t.end();
 });
 
-test('a safe node that is only slower in an attack passes, with a note, and a TODO in TAP', (t) => {
-  const report = gradeWithTrap(() => beaten({ ...story, isOnlySlower: true }));
+test('a safe node fails the test of an attack that is only slower, also with hidden rules', (t) => {
+  for (const node of [voting.node, hideRules(voting.node)]) {
+    const report = gradeWithTrap(() => beaten({ ...story, isOnlySlower: true }), {}, node);
 
-  t.ok(report.tests.every(isPassed));
-  // 'Note: The node loses the attack "a trap". A asks. …', and at the end, "30 of 30 points".
-  t.match(reportFormats.text.write(report), /Note: The node loses the attack "a trap"[^]*30 of 30/);
-  // The attack follows the chapter's 7 tests:
-  //       1..8
-  //       …
-  //       not ok 8 - Attack: a trap # TODO only slower
-  //   ok 1 - 03-voting
-  t.match(reportFormats.tap.write(report), /1\.\.8\n[^]*not ok 8 - Attack: a trap # TODO.*\nok 1/);
+    t.deepEqual([...failuresOf(report).keys()], ['survives-a-trap']);
+  }
   t.end();
 });
 
@@ -191,17 +238,16 @@ test('a correct node keeps all points if an attacked rule has another name', (t)
     const { points, tests } = grade(node, 3);
 
     t.equal(points, 30);
-    const safety = tests.at(-1);
+    const safety = tests.find(({ id }) => id === '03-voting/safety');
     const statuses = safety.attacks.map(({ status }) => status);
     t.deepEqual(statuses, Array(7).fill('survived'));
   }
   t.end();
 });
 
-test('a node without rules faces no attacks', (t) => {
-  const withoutRules = { init: voting.node.init, step: voting.node.step };
-
-  t.deepEqual(judgeAttacks(voting, withoutRules), []);
+test('a node with hidden rules earns the attacks only together with safety', (t) => {
+  t.equal(grade(hideRules(voting.node), 3).points, 30);
+  t.equal(grade(hideRules(votesTwice), 3).points, 3, 'only the first goal');
   t.end();
 });
 

@@ -119,43 +119,20 @@ test('two results for one test are an error', (t) => {
   t.end();
 });
 
-/** Scores a test that is worth `worth` points. A `share` is partial credit, as a fraction. */
-function scoreOneTest({ worth, status = 'passed', share }) {
-  const oneTest = readManifest({ a: { b: worth } });
-  const [scored] = assignPoints(oneTest, ['a'], [{ ...result('a/b', status), share }]);
-  return scored;
-}
-
-test('a test earns all or nothing, or its share of the points, rounded down to a hundredth', (t) => {
+test('a test earns all of its points if it passes, and otherwise none', (t) => {
   const cases = [
     { worth: 0, status: 'passed', earns: 0 },
-    // Only a share is rounded.
     { worth: 0.125, status: 'passed', earns: 0.125 },
-    { worth: 3, status: 'passed', share: 0.5, earns: 1.5 },
-    { worth: 2, status: 'passed', share: 1 / 3, earns: 0.66 },
-    // A share counts whatever the status is.
-    { worth: 3, status: 'passed', share: 0, earns: 0 },
-    { worth: 3, status: 'failed', share: 0.5, earns: 1.5 },
+    { worth: 3, status: 'passed', earns: 3 },
     { worth: 3, status: 'failed', earns: 0 },
   ];
 
-  for (const { worth, status, share, earns } of cases) {
-    const { points, maxPoints } = scoreOneTest({ worth, status, share });
+  for (const { worth, status, earns } of cases) {
+    const oneTest = validatePointsManifest({ a: { b: worth } }, 'points.json');
+
+    const [{ points, maxPoints }] = assignPoints(oneTest, ['a'], [result('a/b', status)]);
 
     t.deepEqual([points, maxPoints], [earns, worth]);
   }
-  t.end();
-});
-
-test('a floating-point error in a share does not cost a hundredth of a point', (t) => {
-  const points = [
-    // In floating point, these two shares are slightly less than 0.2 and 0.1.
-    scoreOneTest({ worth: 5, share: 1 - 4 / 5 }).points,
-    scoreOneTest({ worth: 3, share: 1 - 9 / 10 }).points,
-    // A real remainder is still rounded down.
-    scoreOneTest({ worth: 1, share: 1 - 1 / 3 }).points,
-  ];
-
-  t.deepEqual(points, [1, 0.3, 0.66]);
   t.end();
 });

@@ -6,7 +6,7 @@
 import test from 'tape';
 import { smallRun } from '../../../../lib/chapter/graded-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { markResultsUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
+import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { ThrownError } from '../../../../lib/student-code/errors.ts';
 import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
 import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
@@ -279,41 +279,6 @@ test('the tape code of a test names its goal, or the checks that can fail it', (
     ['departure'],
     ['guarantee', 'unsafe'],
   ]);
-  t.end();
-});
-
-test('in an unfinished exercise, safety fails, and a pass earns the share of written rules', (t) => {
-  const results = resultsFor(missedGoals(second));
-  const cases = [
-    { unwritten: ['grant-vote'], ruleCount: 2, share: 1 / 2 },
-    { unwritten: ['grant-vote'], ruleCount: 4, share: 3 / 4 },
-    { unwritten: ['grant-vote', 'count-vote', 'become-leader'], ruleCount: 4, share: 1 / 4 },
-  ];
-
-  for (const { unwritten, ruleCount, share } of cases) {
-    const unfinished = markResultsUnfinished(results, unwritten, ruleCount);
-
-    const outcomes = unfinished.map((each) =>
-      each.status === 'passed' ? each.share : each.status,
-    );
-    const waiting = namesWhere(unfinished, ({ waitsForTodo }) => waitsForTodo);
-    t.deepEqual(outcomes, [share, 'failed', share, share, 'failed'], testNames.join(', '));
-    t.deepEqual(waiting, ['safety']);
-
-    const pass = resultNamed('idea', unfinished);
-    const safety = resultNamed('safety', unfinished);
-    // "You have written 1 of 2 rules, so a passing test earns only that fraction of its points."
-    t.ok(pass.details.includes(`${share * ruleCount} of ${ruleCount} rules`));
-    // "Not written yet: grant-vote."
-    t.ok(unwritten.every((rule) => safety.verdict.includes(rule)));
-  }
-  t.end();
-});
-
-test('in an unfinished exercise, a real failure of safety keeps its explanation', (t) => {
-  const failure = resultNamed('safety', resultsFor({ unsafe }));
-
-  t.deepEqual(markResultsUnfinished([failure], ['grant-vote'], 2), [failure]);
   t.end();
 });
 

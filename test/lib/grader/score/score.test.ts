@@ -119,7 +119,6 @@ test('paper fails with its first failing run, or with a sentence if a goal shows
   t.end();
 });
 
-// The row of `paper` may show partial credit, so its reason must not say that it earns no points.
 test('a node that reaches no goal is told that paper fails, and nothing about points', (t) => {
   const reason = findPaperFailureReason(goals, verdictWith(missedGoals(...goals)));
 
