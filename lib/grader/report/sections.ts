@@ -80,3 +80,12 @@ export const listTestsInOrder = (sections: readonly Section[]): TestResult[] =>
   sections.flatMap(({ groups }) => groups).flatMap(({ tests }) => tests);
 
 const isSafetyResult = ({ id, chapter }: TestResult) => id === `${chapter}/${safetyTest.name}`;
+
+/** Sums up the tests that wait for `safety`, if any, so that they don't pass for mistakes. */
+export function describeWaitForSafety(tests: readonly TestResult[]): string[] {
+  const count = tests.filter(({ waitsForSafety }) => waitsForSafety).length;
+  if (count === 0) return [];
+  return [
+    `${count === 1 ? '1 test fails' : `${count} tests fail`} only because the safety test does.`,
+  ];
+}

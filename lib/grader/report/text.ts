@@ -19,7 +19,12 @@ import {
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { isExplainedByCaption, isWaiting, splitIntoSections } from './sections.ts';
+import {
+  describeWaitForSafety,
+  isExplainedByCaption,
+  isWaiting,
+  splitIntoSections,
+} from './sections.ts';
 
 const maxColumns = 80;
 
@@ -265,15 +270,6 @@ function wrapInMargin(line: string, margin: string): string[] {
     const indent = position === 0 ? firstIndent : laterIndent;
     return `${margin}${indent}${row}`.trimEnd();
   });
-}
-
-/** The score counts these tests as failed, which would suggest as many mistakes. */
-function describeWaitForSafety(tests: readonly TestResult[]): string[] {
-  const count = tests.filter(({ waitsForSafety }) => waitsForSafety).length;
-  if (count === 0) return [];
-  return [
-    `${count === 1 ? '1 test fails' : `${count} tests fail`} only because the safety test does.`,
-  ];
 }
 
 function formatScoreLines({ seed, tests }: Report): string[] {

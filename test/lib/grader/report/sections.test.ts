@@ -111,6 +111,15 @@ for (const format of ['html', 'tap', 'junit']) {
   });
 }
 
+test('a TAP reader that skips subtests gets one line for the tests that wait for safety', (t) => {
+  const [, belowSubtest] = write('tap').split('not ok 1 - 03-voting');
+
+  t.match(belowSubtest, /C votes twice[^]*C votes for both[^]*2 tests fail only because/);
+  t.ok(write('tap').includes(needsSafety), 'the subtest has their verdict');
+  t.notOk(belowSubtest.includes(needsSafety));
+  t.end();
+});
+
 test('Gradescope numbers the tests in their order, and has the verdict and totals on top', (t) => {
   const { output, tests } = JSON.parse(write('gradescope'));
 
