@@ -68,7 +68,7 @@ export function withAttackLineup(
 ): ExerciseView {
   const { student } = view;
   const attack = chapter.attacks?.find(({ name }) => name === attackName);
-  if (!student?.byRule || !attack) return view;
+  if (!student || !attack) return view;
 
   const { node } = buildLineupNode(chapter, attack, lineup, {
     node: student.node,

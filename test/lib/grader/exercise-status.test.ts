@@ -141,7 +141,7 @@ test('if no run fails, every doubt gets a note', (t) => {
   t.end();
 });
 
-test('an attack in which the node is only slower yields to anything that costs points', (t) => {
+test('an attack in which the node is only slower yields to anything that does harm', (t) => {
   const slower = attack('lost', { problem: problemSaying('slower'), isOnlySlower: true });
   const harmful = attack('lost', { problem: problemSaying('harm') });
   const testFailure = problemSaying('test');
@@ -182,5 +182,21 @@ test('a test that only waits for a todo counts as failing unless todos are excus
 
   t.equal(findFailingTest([waiting], { excusesTodos: true }), undefined);
   t.equal(findFailingTest([waiting], { excusesTodos: false }), waiting);
+  t.end();
+});
+
+test('a test that waits for safety is never the failure to show', (t) => {
+  const waiting = { status: 'failed', waitsForSafety: true };
+  const safety = { status: 'failed' };
+
+  t.equal(findFailingTest([waiting, safety], { excusesTodos: false }), safety);
+  t.end();
+});
+
+test("an attack's test is the failure to show, unless the attacks are shown themselves", (t) => {
+  const lost = { status: 'failed', section: 'attacks', isMain: true };
+
+  t.equal(findFailingTest([lost], { excusesTodos: false }), lost);
+  t.equal(findFailingTest([lost], { excusesTodos: false, showsAttacks: true }), undefined);
   t.end();
 });

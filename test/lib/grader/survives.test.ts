@@ -61,13 +61,12 @@ test('the run of a lost attack is stored, unless its test is hidden', async (t) 
   t.deepEqual(storedTitles, [`Attack 4: ${duplicateVote}`], 'only the first grading stores a run');
 });
 
-longTest('without points, an attack on a node without rules is skipped', async (t) => {
-  const nodeSource = `(${withoutRules})(${countsTwiceSource})`;
+longTest('without points, too, a node without rules must survive as a whole', async (t) => {
+  const faulty = tapOf(`(${withoutRules})(${countsTwiceSource})`, attackTestSource);
+  const correct = tapOf(`(${withoutRules})(ours)`, attackTestSource);
 
-  const tap = tapOf(nodeSource, attackTestSource);
-
-  // 'ok 1 survives the attack "…" # SKIP this attack tests the rule …', and later the plan, "1..1"
-  t.match(tap, /^ok 1 .* # SKIP [^]*^1\.\.1$/m);
+  t.match(faulty, /^not ok 1 [^]*delivers B's yes twice/m);
+  t.match(correct, /^ok 1 survives the attack "a vote that arrives twice"$/m);
 });
 
 longTest('for points, a node without rules must survive the attack as a whole', async (t) => {
@@ -117,12 +116,13 @@ test('a mistake in the name, the rule, or the targets of an attack is reported',
   }
 });
 
-test('a todo that no run reaches does not fail an attack on its rule', async (t) => {
+test('a todo fails an attack on its rule, even if no run reaches it', async (t) => {
   const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
 
-  const { status } = await gradeAttack(voting.node, duplicateVote, { source });
+  const { status, verdict } = await gradeAttack(voting.node, duplicateVote, { source });
 
-  t.equal(status, 'passed');
+  t.equal(status, 'failed');
+  t.match(verdict, /count-vote is still to be written/);
 });
 
 /**
@@ -175,7 +175,7 @@ const toCommonJs = (suite) =>
   });
 
 longTest(
-  'a loss that only slows the cluster is a TODO with exit code 0, but earns no points',
+  'a loss that only slows the cluster fails, with or without points',
   async (t) => {
     // "Refusal" calls `beaten` if the node loses. Here, it declares that loss harmless.
     const suiteText = documentedSuite.replace('beaten({', 'beaten({ isOnlySlower: true,');
@@ -196,13 +196,13 @@ longTest(
       tsx: [require.resolve('tsx/cli'), 'course.cjs'],
     };
 
-    // Without points, every runner reports a TODO, and succeeds.
+    // Without points, every runner reports a failure.
     for (const [runner, args] of Object.entries(runners)) {
       const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
 
-      // 'not ok 2 survives the attack "a rival that says no" # TODO only slower', then the story
-      t.match(stdout, /^not ok 2 .* # TODO only slower\n[^]*B refuses A/m, runner);
-      t.equal(status, 0, runner);
+      // 'not ok 2 survives the attack "a rival that says no"', then the story
+      t.match(stdout, /^not ok 2 .*"\n[^]*B refuses A/m, runner);
+      t.equal(status, 1, runner);
     }
 
     // For points, a node with Ada's mistake fails that test.

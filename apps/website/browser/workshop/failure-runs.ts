@@ -59,13 +59,13 @@ export const buildFailureLiveRun = (
   },
 });
 
-export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
+export function buildAttackLiveRun({ attack, loss, isRuleHidden }: LostAttack, chapter: Chapter): LiveRun {
   // The `prologue` is the setup of an attack, and `blamed` is the step with the student's mistake.
   const { steps, story, blamed, node } = loss;
   const scenario: Scenario = {
     ...attack,
     name: 'attack',
-    title: `Your ${attack.rule} on ${list(attack.targets)}, plus our rules`,
+    title: `Your ${isRuleHidden ? 'node' : attack.rule} on ${list(attack.targets)}, plus our rules`,
     about: story.network,
     outcome: { says: '', nodes: {} },
     script(run) {

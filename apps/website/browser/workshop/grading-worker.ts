@@ -194,7 +194,9 @@ async function buildResponse(
   { diagnosis, results }: DiagnosedResults,
 ): Promise<GradingResponse> {
   const hasTodos = countTodos(request.text) > 0;
-  const failingTest = findFailingTest(results, { excusesTodos: hasTodos });
+  // The page shows the attacks of the editor's own chapter, but not those of a combination.
+  const showsAttacks = !request.earlier;
+  const failingTest = findFailingTest(results, { excusesTodos: hasTodos, showsAttacks });
   // The runs end at the first todo, perhaps before a finished rule has printed anything.
   const sample = hasTodos && attacks.printed.length > 0 ? attacks.printed : runs.printout.lines;
   const resultsOfRuns = results.filter((result) => !result.attacks);

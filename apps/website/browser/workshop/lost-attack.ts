@@ -13,6 +13,8 @@ import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 export interface LostAttack {
   readonly attack: Attack;
   readonly loss: AttackLoss;
+  /** Set if the student's whole node has taken the place of the attacked rule. */
+  readonly isRuleHidden?: true | undefined;
   /** What the student's rule prints in the run. */
   readonly printed: readonly string[];
 }
@@ -30,12 +32,9 @@ export async function replayFirstLostAttack(
   // The node prints to whichever `Printout` this variable holds at the time.
   let printout = new Printout();
   const node = await Sandbox.load(program, (...args) => printout.print(...args));
-  // An attack tests one rule by itself, so it needs a node that can be taken apart into rules.
-  const rules = node.byRule();
-  if (!rules) return undefined;
 
   // The run goes on after the mistake, to show the harm that it does.
-  const loss = playOnToHarm(judgeAttack(chapter, attack, node, rules)).loss;
+  const { loss, isRuleHidden } = playOnToHarm(judgeAttack(chapter, attack, node, node.byRule()));
   if (!loss) return undefined;
 
   // Judging also plays other runs, so each step is repeated to capture just its output. A cached
@@ -46,5 +45,5 @@ export async function replayFirstLostAttack(
     if (before && event) loss.node.step(before, event);
     return printout.lines.map((line) => `step ${position + 1}, ${line}`);
   });
-  return { attack, loss, printed };
+  return { attack, loss, isRuleHidden, printed };
 }

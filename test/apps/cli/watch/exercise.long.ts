@@ -53,8 +53,8 @@ test('a node that votes twice gets its failed tests, and commands for the run an
   const { status, list, problem } = watchOnce('3', votesTwice);
 
   t.equal(status, 1);
-  // "✗ Voting: Is safe, whatever the network does …", then "11.25 of 30 points: 5 passed, 2 failed"
-  t.match(list, /✗ Voting: Is safe[^]*\n[\d.]+ of \d+ points: \d+ passed, \d+ failed/);
+  // "✗ Voting: Is safe, whatever the network does …", then "13 of 30 points: 7 passed, 7 failed"
+  t.match(list, /✗ Voting: Is safe[^]*\n\d+ of \d+ points: \d+ passed, \d+ failed/);
   // "See this run: npx raft-notebook run …", then "General hint: npx … hint 3 grant-vote"
   t.match(problem, /See this run[^]*General hint: .* grant-vote\n$/);
   t.end();
@@ -111,7 +111,7 @@ test('for a blank exercise, watch names only the first rule to write, and shows 
   t.end();
 });
 
-test('a node that is only slower than ours is shown its lost attack, but exits with 0', (t) => {
+test('a node that is only slower than ours is shown its lost attack, and exits with 1', (t) => {
   // After a rejection, this leader goes back too far, and resends entries that the follower has.
   const solution = solutionText(chapterNamed('05-conflict-backoff'));
   const slower = solution.replace(
@@ -121,7 +121,7 @@ test('a node that is only slower than ours is shown its lost attack, but exits w
 
   const { status, problem } = watchOnce('5', slower);
 
-  t.equal(status, 0);
+  t.equal(status, 1);
   // "✗ Attack 5: logs that part in the middle of a term …", and later the code of jump-back.
   t.match(unwrap(problem), /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/);
   t.end();
