@@ -71,12 +71,13 @@ const cases = [
 const toMarks = (passes: boolean[]) => passes.map((passed) => (passed ? '+' : '-')).join('');
 
 function askGrade(folder, number, file) {
-  const args = ['grade', file, '--chapter', number, '--seed', '1', '--format', 'json'];
-  const { tests } = JSON.parse(runCliIn(folder, args).stdout);
-  const attackTests = tests.filter(({ id }) => id.includes('/survives-'));
+  const { stdout } = runCliIn(folder, ['grade', file, '--chapter', number, '--seed', '1']);
+  // "  ✗ Voting: Survives a vote that arrives twice (0 of 2)"
+  const lines = stdout.match(/^ {2}[✓✗] .*: Survives .*/gm);
   return {
-    marks: toMarks(attackTests.map(({ status }) => status === 'passed')),
-    isSolved: tests.every(({ points, maxPoints }) => points === maxPoints),
+    marks: toMarks(lines.map((line) => line.includes('✓'))),
+    // "30 of 30 points: 14 passed, …"
+    isSolved: /^(\d+) of \1 points:/m.test(stdout),
   };
 }
 

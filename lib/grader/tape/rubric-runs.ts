@@ -41,7 +41,7 @@ interface CheckResults {
  * Returns how much of its limits a node has used: 0 at first, and 1 at a limit, or once the sandbox
  * has stopped a step, such as an endless loop. Only a JsonNode keeps count of that.
  */
-export const shareOfLimitsUsedBy = (node: RaftNode): number =>
+const shareOfLimitsUsedBy = (node: RaftNode): number =>
   node instanceof JsonNode ? node.shareUsed() : 0;
 
 export class RubricRuns {

@@ -174,43 +174,40 @@ const toCommonJs = (suite) =>
     return `const ${names} = require(${JSON.stringify(path)})`;
   });
 
-longTest(
-  'a loss that only slows the cluster fails, with or without points',
-  async (t) => {
-    // "Refusal" calls `beaten` if the node loses. Here, it declares that loss harmless.
-    const suiteText = documentedSuite.replace('beaten({', 'beaten({ isOnlySlower: true,');
-    const cwd = createFolderWith({
-      'course.ts': suiteText,
-      'course.cjs': toCommonJs(suiteText),
-      'ada.ts': countsRefusals,
-    });
-    const env = { ...envOutsideNpm, SUBMISSION: 'ada.ts' };
-    const runners = {
-      'raft-notebook test': [
-        join(packageRoot, 'bin/raft-notebook.js'),
-        'test',
-        'course.ts',
-        'ada.ts',
-      ],
-      tape: [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
-      tsx: [require.resolve('tsx/cli'), 'course.cjs'],
-    };
+longTest('a loss that only slows the cluster fails, with or without points', async (t) => {
+  // "Refusal" calls `beaten` if the node loses. Here, it declares that loss harmless.
+  const suiteText = documentedSuite.replace('beaten({', 'beaten({ isOnlySlower: true,');
+  const cwd = createFolderWith({
+    'course.ts': suiteText,
+    'course.cjs': toCommonJs(suiteText),
+    'ada.ts': countsRefusals,
+  });
+  const env = { ...envOutsideNpm, SUBMISSION: 'ada.ts' };
+  const runners = {
+    'raft-notebook test': [
+      join(packageRoot, 'bin/raft-notebook.js'),
+      'test',
+      'course.ts',
+      'ada.ts',
+    ],
+    tape: [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
+    tsx: [require.resolve('tsx/cli'), 'course.cjs'],
+  };
 
-    // Without points, every runner reports a failure.
-    for (const [runner, args] of Object.entries(runners)) {
-      const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
+  // Without points, every runner reports a failure.
+  for (const [runner, args] of Object.entries(runners)) {
+    const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
 
-      // 'not ok 2 survives the attack "a rival that says no"', then the story
-      t.match(stdout, /^not ok 2 .*"\n[^]*B refuses A/m, runner);
-      t.equal(status, 1, runner);
-    }
+    // 'not ok 2 survives the attack "a rival that says no"', then the story
+    t.match(stdout, /^not ok 2 .*"\n[^]*B refuses A/m, runner);
+    t.equal(status, 1, runner);
+  }
 
-    // For points, a node with Ada's mistake fails that test.
-    const node = voting.node.without('count-vote', 'the vote was granted');
-    const suite = await compileSuiteFile(join(cwd, 'course.ts'));
+  // For points, a node with Ada's mistake fails that test.
+  const node = voting.node.without('count-vote', 'the vote was granted');
+  const suite = await compileSuiteFile(join(cwd, 'course.ts'));
 
-    const [, refusal] = await runSuite(voting, suite, node, seed);
+  const [, refusal] = await runSuite(voting, suite, node, seed);
 
-    t.equal(refusal.status, 'failed');
-  },
-);
+  t.equal(refusal.status, 'failed');
+});

@@ -59,7 +59,10 @@ export const buildFailureLiveRun = (
   },
 });
 
-export function buildAttackLiveRun({ attack, loss, isRuleHidden }: LostAttack, chapter: Chapter): LiveRun {
+export function buildAttackLiveRun(
+  { attack, loss, isRuleHidden }: LostAttack,
+  chapter: Chapter,
+): LiveRun {
   // The `prologue` is the setup of an attack, and `blamed` is the step with the student's mistake.
   const { steps, story, blamed, node } = loss;
   const scenario: Scenario = {

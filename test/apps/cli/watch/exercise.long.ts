@@ -179,3 +179,15 @@ test("if a rule sets an invalid role, watch offers that rule's hint", (t) => {
   t.match(problem, /violates the contract[^]*General hint: .* grant-vote\n$/);
   t.end();
 });
+
+test('in a bug hunt, the list of tests does not name the rule that loses an attack', (t) => {
+  const folder = createFolderWith({ 'bug.ts': readPackageFile('chapters/03-voting/bug.ts') });
+  const listTests = (...flags) => {
+    const { stdout } = runCliIn(folder, ['watch', '3', 'bug.ts', '--once', ...flags]);
+    return stdout.split(/^Chapter \d+ {3}/m)[0];
+  };
+
+  t.match(listTests(), /become-leader/);
+  t.doesNotMatch(listTests('--bug'), /become-leader/);
+  t.end();
+});
