@@ -86,8 +86,8 @@ function askTest(folder, number, file) {
   const options = { cwd: folder, env: envOutsideNpm, encoding: 'utf8' } as const;
   const { stdout, status } = spawnSync(process.execPath, args, options);
   const assertions = Parser.parse(stdout)
-    .filter(([type, { name }]) => type === 'assert' && name.startsWith('survives the attack'))
-    .map(([, assertion]) => assertion);
+    .flatMap(([type, assertion]) => (type === 'assert' ? [assertion] : []))
+    .filter(({ name }) => name.startsWith('survives the attack'));
   return { marks: toMarks(assertions.map(({ ok, skip }) => ok && !skip)), isSolved: status === 0 };
 }
 

@@ -73,7 +73,7 @@ longTest('for points, a node without rules must survive the attack as a whole', 
   const faulty = await gradeAttack(withoutRules(countsTwice));
   const correct = await gradeAttack(withoutRules(voting.node));
 
-  t.match(faulty.verdict, /The network delivers B's yes twice/);
+  t.match(faulty.details, /The network delivers B's yes twice/);
   t.equal(correct.status, 'passed');
 });
 

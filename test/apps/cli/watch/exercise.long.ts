@@ -181,7 +181,8 @@ test("if a rule sets an invalid role, watch offers that rule's hint", (t) => {
 });
 
 test('in a bug hunt, the list of tests does not name the rule that loses an attack', (t) => {
-  const folder = createFolderWith({ 'bug.ts': readPackageFile('chapters/03-voting/bug.ts') });
+  const withLowMajority = voting.replace(/length >= majority\(me\)/, '$& - 1');
+  const folder = createFolderWith({ 'bug.ts': withLowMajority });
   const listTests = (...flags) => {
     const { stdout } = runCliIn(folder, ['watch', '3', 'bug.ts', '--once', ...flags]);
     return stdout.split(/^Chapter \d+ {3}/m)[0];
