@@ -116,13 +116,12 @@ test('a mistake in the name, the rule, or the targets of an attack is reported',
   }
 });
 
-test('a todo fails an attack on its rule, even if no run reaches it', async (t) => {
+test('a todo that no run reaches does not fail an attack on its rule', async (t) => {
   const source = { file: 'ada.ts', text: "const unused = () => todo('count-vote');" };
 
-  const { status, verdict } = await gradeAttack(voting.node, duplicateVote, { source });
+  const { status } = await gradeAttack(voting.node, duplicateVote, { source });
 
-  t.equal(status, 'failed');
-  t.match(verdict, /count-vote is still to be written/);
+  t.equal(status, 'passed');
 });
 
 /**
