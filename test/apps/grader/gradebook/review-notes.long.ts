@@ -58,13 +58,13 @@ test("another chapter's file is listed, and its student is told", async (t) => {
   t.match(read('renamed.txt'), /needs the field `votedFor`/, 'a renamed node gets the verdict');
 });
 
-test("another chapter's node is listed, but keeps the points that it earns", async (t) => {
+test("another chapter's node is listed, but is graded like any other", async (t) => {
   const { table, toCheck, read } = await gradeClass('7', {
     'ada.ts': solutionText(chapterNamed('06-partitions')),
   });
 
-  // "ada             24 / 60"
-  t.match(table, /ada +[1-9]\d* \//, 'more than 0 points');
+  // The node lacks the chapter's idea, and so earns nothing: "ada   0 / 60  A led term 1 until …"
+  t.match(table, /ada +0 \/ 60 +A led term 1/, 'the problem is what its runs have found');
   t.match(toCheck, /belongs to chapter 6/, 'the instructor is told');
   t.match(read('ada.txt'), /belongs to chapter 6/, 'the student is told');
 });
