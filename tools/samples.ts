@@ -60,10 +60,12 @@ function rewriteGuide(page: string, folder: string): string {
       expectedExitCode,
     );
 
-  // The second paragraph that `grade` prints lists the tests, and the rest is the verdict.
+  // `grade` prints the file's name, the list of tests, and then the verdict. Each begins with an
+  // unindented line after an empty one.
   // The export must come second, because it reads a trace that `grade` has written.
   writeFileSync(join(folder, 'ada.ts'), forgetfulVoterSource);
-  const [, testList = '', ...verdict] = runCli(gradeCommand, failureExitCode).split('\n\n');
+  const gradeOutput = runCli(gradeCommand, failureExitCode);
+  const [, testList = '', ...verdict] = gradeOutput.split(/\n\n(?=\S)/);
   const exportOutput = runCli(exportCommand);
   const tap = buildExcerpt(
     runCli(testCommand, failureExitCode),
