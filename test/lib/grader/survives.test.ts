@@ -125,10 +125,10 @@ test('a todo that no run reaches does not fail an attack on its rule', async (t)
 });
 
 /**
- * The code block below this heading of the course reference. It has two tests of count-vote:
- * "Duplicate vote" plays our attack, and "Refusal" plays its own, in which B refuses to vote for A.
+ * The code block below this heading of the course reference. Its one test, "Refusal", plays its own
+ * attack on count-vote, in which B refuses to vote for A.
  */
-const [, documentedSuite] = /### Give an attack points.*?```ts\n(.*?)```/s.exec(
+const [, documentedSuite] = /### Your own attacks.*?```ts\n(.*?)```/s.exec(
   readPackageFile('docs/course-reference.md'),
 );
 
@@ -139,29 +139,26 @@ const countsRefusals = writeExercise(
 );
 
 longTest(
-  "the course reference's suite gives points for each attack that is survived",
+  "the course reference's attack gives points only to a rule that survives it",
   async (t) => {
-    const { 'count-vote': _, ...allButCountVote } = student(() => true);
+    const correctRules = student(() => true);
+    const { 'count-vote': _, ...allButCountVote } = correctRules;
     const cwd = createFolderWith({
       '03-voting/course.ts': documentedSuite,
-      'points.json': '{ "03-voting": { "duplicate-vote": 2, "refusal": 3 } }',
+      'points.json': '{ "03-voting": { "refusal": 3 } }',
       'ada.ts': countsRefusals,
       'bob.ts': writeExercise(voting, allButCountVote),
+      'eve.ts': writeExercise(voting, correctRules),
     });
-    function gradeBothAttacks(file) {
-      const { stdout } = runCliIn(
-        cwd,
-        `grade ${file} --chapter 3 --course . --format tap`.split(' '),
-      );
-      // Such as "2 of 2 points" for "Duplicate vote", and "0 of 3 points" for "Refusal".
-      return stdout.match(/[\d.]+ of [23] points/g);
+    function gradeRefusal(file) {
+      const { stdout } = runCliIn(cwd, `grade ${file} --chapter 3 --course .`.split(' '));
+      // "Refusal" is the only test with points, so the total is such as "0 of 3 points".
+      return /[\d.]+ of 3 points/.exec(stdout)?.[0];
     }
 
-    const ada = gradeBothAttacks('ada.ts');
-    const bob = gradeBothAttacks('bob.ts');
-
-    t.deepEqual(ada, ['2 of 2 points', '0 of 3 points'], 'Ada loses only to the refusal');
-    t.deepEqual(bob, ['0 of 2 points', '0 of 3 points'], 'Bob has not written the rule');
+    t.equal(gradeRefusal('ada.ts'), '0 of 3 points', 'Ada counts the refusal');
+    t.equal(gradeRefusal('bob.ts'), '0 of 3 points', 'Bob has not written the rule');
+    t.equal(gradeRefusal('eve.ts'), '3 of 3 points', "Eve's rule is correct");
   },
 );
 
@@ -197,8 +194,8 @@ longTest('a loss that only slows the cluster fails, with or without points', asy
   for (const [runner, args] of Object.entries(runners)) {
     const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
 
-    // 'not ok 2 survives the attack "a rival that says no"', then the story
-    t.match(stdout, /^not ok 2 .*"\n[^]*B refuses A/m, runner);
+    // 'not ok 1 survives the attack "a rival that says no"', then the story
+    t.match(stdout, /^not ok 1 .*"\n[^]*B refuses A/m, runner);
     t.equal(status, 1, runner);
   }
 
@@ -206,7 +203,7 @@ longTest('a loss that only slows the cluster fails, with or without points', asy
   const node = voting.node.without('count-vote', 'the vote was granted');
   const suite = await compileSuiteFile(join(cwd, 'course.ts'));
 
-  const [, refusal] = await runSuite(voting, suite, node, seed);
+  const [refusal] = await runSuite(voting, suite, node, seed);
 
   t.equal(refusal.status, 'failed');
 });
