@@ -3,22 +3,31 @@
 
 import { randomInt } from 'node:crypto';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { courseSettingsFile } from '../../grader/course/course.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
 
 const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
+/** The points of the two example tests below. */
+const examplePoints: Partial<Record<string, Record<string, number>>> = {
+  '03-voting': { 'another-node-leads-after-a-crash': 5 },
+  // With 0 points, the capstone's total stays the same as students see in their own projects.
+  'capstone-restart': { 'a-command-survives-a-power-failure': 0 },
+};
+
+/** A course's own tests follow `safety`, so that the attacks come last, as in any other course. */
+function addExamplePoints(chapter: string, defaults: ReadonlyMap<string, number>) {
+  const examples = Object.entries(examplePoints[chapter] ?? {});
+  const afterSafety = [...defaults.keys()].indexOf(safetyTest.name) + 1;
+  return Object.fromEntries([...defaults].toSpliced(afterSafety, 0, ...examples));
+}
+
 /** Returns the text of each file by its path. `source` is where npm gets raft-notebook. */
 export function buildCourseFiles(source: string): Record<string, string> {
-  // These are the default points, plus entries for the two example tests below.
   const points = [...resolveAssignmentPoints(milestones).chapters].map(([name, tests]) => [
     name,
-    {
-      ...Object.fromEntries(tests),
-      ...(name === '03-voting' && { 'another-node-leads-after-a-crash': 5 }),
-      // With 0 points, the capstone's total stays the same as students see in their own projects.
-      ...(name === 'capstone-restart' && { 'a-command-survives-a-power-failure': 0 }),
-    },
+    addExamplePoints(name, tests),
   ]);
 
   return {

@@ -199,7 +199,7 @@ function formatAsTapeCode({ rubric: { checks } }: Assignment, test: GradedTest):
 }
 
 const introduceDepartures = ({ title }: GradedTest) =>
-  `The node also departs from the Raft paper, as described below. The same mistake might be why it fails the test "${title}", so you don't lose points a second time in the test "${paperTest.title}".`;
+  `The node also departs from the Raft paper, as described below. The same mistake might be why it fails the test "${title}", so it does not count a second time in the test "${paperTest.title}".`;
 
 const describeUncountedDepartures = ({ title }: GradedTest) =>
   `The node departs from the Raft paper, as described under the test "${title}". To avoid penalizing one mistake twice, this test passes anyway, but you still need to fix the mistake.`;

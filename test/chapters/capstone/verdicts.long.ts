@@ -97,9 +97,9 @@ test(
       ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
     );
 
-    // … so you don't lose points a second time in the test "Otherwise keeps to the paper".
+    // … so it does not count a second time in the test "Otherwise keeps to the paper".
     // A healthy leader can be deposed for no reason. The node breaks "A node follows the leader" …
-    t.match(notes, /you don't lose points a second time.*\n.*"A node follows the leader"/);
+    t.match(notes, /it does not count a second time.*\n.*"A node follows the leader"/);
 
     const resultsWithNote = results.filter((each) =>
       /The node breaks/.test(each.notes?.join() ?? ''),

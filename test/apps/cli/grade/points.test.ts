@@ -51,16 +51,14 @@ function solutionWithGaps(ruleByConstant: Record<string, string>) {
 }
 
 longTest(
-  'an unfinished exercise gets partial credit for the attacks on its written rules',
+  'an unfinished exercise earns the points of the attacks on its written rules',
   async (t) => {
     const unfinished = solutionWithGaps({ countVote: 'count-vote', grantVote: 'grant-vote' });
 
     const { points, text, ok } = await gradeSource(unfinished);
 
-    // Three of the seven attacks test the written rules, which earns 3 / (7 + 1) of each test
-    // except safety. Three tests have 3 points, and three have 2. Each share is rounded down to
-    // hundredths, so the total is 3 × 1.12 + 3 × 0.75.
-    t.equal(points, 5.61);
+    // Three of the seven attacks test the written rules.
+    t.equal(points, 2 + 1 + 1);
     t.match(text, /Not written yet: grant-vote, count-vote\./);
     t.notOk(ok);
   },

@@ -48,6 +48,36 @@ const loadVotingCourse = (files) => loadCourse(createFolderWith(files), [voting]
 
 const votingPointsOf = (course) => course.points.chapters.get('03-voting');
 
+test('a points.json that lists no attack gets no warning, but one that lists only some does', async (t) => {
+  const goals = Object.fromEntries(voting.rubric.goals.map(({ name }) => [name, 1]));
+  const loadWith = (attacks) => {
+    const points = { '03-voting': { ...goals, paper: 1, safety: 10, ...attacks } };
+    return loadVotingCourse({ 'points.json': JSON.stringify(points) });
+  };
+
+  const withNone = await loadWith({});
+  const withOne = await loadWith({ 'survives-a-cluster-of-seven': 1 });
+
+  t.deepEqual(withNone.warnings, []);
+  t.match(withOne.warnings[0], /leaves out some .* "survives-two-candidates-in-one-term": 2/);
+});
+
+longTest("a course's test that has the name of an attack's test replaces it", async (t) => {
+  const folder = createFolderWith({
+    'points.json': '{ "01-roles": { "safety": 1, "survives-a-cluster-without-a-leader": 2 } }',
+    '01-roles/course.ts': suiteFor(
+      1,
+      "test('Survives a cluster without a leader', async (t) => { t.ok(start('A', 'B').leader()); });",
+    ),
+    'exercise.ts': solutionText(roles),
+  });
+  const flags = ['--chapter', '1', '--skip-types', '--course', folder];
+
+  const { text } = await gradeBriefly(join(folder, 'exercise.ts'), ...flags);
+
+  t.match(text, /^3 of 3 points: 12 passed, 0 failed/m);
+});
+
 longTest("a course's async tests, plans, subtests, and todos behave as under tape", async (t) => {
   const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
     test('end', (t) => { t.pass(); t.end(); });
@@ -317,13 +347,14 @@ longTest("grading a class reports a course's tests, but reveals no hidden one", 
 
   // The gradebook's columns are: submission, points, out of, passed, tests, problem, seed, original
   // name, student, student id, late, notes, and then one for each test. The total is 1 + 2 + 4 = 7.
+  // The attacks, which come last, get half of the point of safety.
   const [header, ben, cy, zoe] = readResult('summary.csv').split('\r\n');
   t.match(
     header,
     /"student id","late","notes","01-roles\/safety","01-roles\/leads","01-roles\/secret"/,
   );
-  // "zoë_1_2_exercise",7,7,6,6,"",5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4,…
-  t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",1,2,4/);
+  // "zoë_1_2_exercise",7,7,14,14,"",5,"zoë_1_2_exercise.ts","zoë","1",,"",0.5,2,4,…
+  t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",0\.5,2,4/);
   t.match(ben, /^"ben_3_4_exercise",0,7/);
   // "cy",,,,,"NOT GRADED: cy.zip cannot be unzipped: …
   t.match(cy, /^"cy",,,.*cannot be unzipped/);

@@ -10,7 +10,7 @@ import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.t
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
-import { listGradedTests } from '../../../../lib/grader/score/score.ts';
+import { listRubricTests } from '../../../../lib/grader/score/score.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
@@ -191,7 +191,7 @@ export function findGraderProblem(seed, folder) {
     if (shown && !shown.picture) throw new Error(shown.notes?.[0] ?? 'the diagram is missing');
 
     const results = buildTestResults(assignment, verdict, { diagnosis, shown });
-    if (results.length !== listGradedTests(assignment).length) {
+    if (results.length !== listRubricTests(assignment).length) {
       throw new Error('a result is missing');
     }
 

@@ -62,7 +62,7 @@ async function gradeWithCodeInEnding(statement: string) {
   const attacks = results.flatMap((result) => result.attacks ?? []);
   return {
     story: attacks[0].problem?.story.join(' '),
-    grades: [...results, ...attacks].map(({ name, status, share }) => [name, status, share]),
+    grades: [...results, ...attacks].map(({ name, status }) => [name, status]),
   };
 }
 

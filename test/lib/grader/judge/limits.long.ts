@@ -109,7 +109,9 @@ function gradeTwelveFloods(goal) {
 
   const results = assessNode(voting, floodsAtOnce, 1, options).unexplained();
 
-  const [paper, safety] = results.slice(-2).map(({ status }) => status);
+  const [paper, safety] = ['paper', 'safety'].map(
+    (name) => results.find(({ id }) => id === `${voting.name}/${name}`).status,
+  );
   return { runs, paper, safety };
 }
 

@@ -10,7 +10,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
-import { listGradedTests } from '../../../../lib/grader/score/score.ts';
+import { listGradedTests, listRubricTests } from '../../../../lib/grader/score/score.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { listSentMessages } from '../../../../lib/checks/effects.ts';
 import { readDefaultPoints } from '../../../../apps/grader/course/points.ts';
@@ -39,7 +39,7 @@ const preVote = chapterNamed('07-prevote').node;
 
 const oneVotePerTerm = 'has not voted for another candidate this term';
 
-test('in every chapter, safety is worth at least half, and paper the least and at most a tenth', (t) => {
+test('in every chapter, paper is worth the least of the tests of the whole node, and at most a tenth', (t) => {
   for (const chapter of gradedChapters) {
     const points = readDefaultPoints().chapters.get(chapter.name) ?? new Map<string, number>();
 
@@ -47,12 +47,11 @@ test('in every chapter, safety is worth at least half, and paper the least and a
     t.deepEqual([...points.keys()], testNames, chapter.name);
 
     const total = [...points.values()].reduce((sum, each) => sum + each, 0);
-    const least = Math.min(...points.values());
-    const safety = points.get('safety') ?? 0;
+    const least = Math.min(...listRubricTests(chapter).map(({ name }) => points.get(name) ?? 0));
     const paper = points.get('paper') ?? 0;
     t.ok(
-      safety >= total / 2 && paper <= total / 10 && paper === least,
-      `${chapter.name}: of ${total} points, safety has ${safety}, and paper has ${paper}`,
+      paper <= total / 10 && paper === least,
+      `${chapter.name}: of ${total} points, paper has ${paper}`,
     );
   }
   t.end();
