@@ -355,7 +355,8 @@ longTest("grading a class reports a course's tests, but reveals no hidden one", 
   );
   // "zoë_1_2_exercise",7,7,14,14,"",5,"zoë_1_2_exercise.ts","zoë","1",,"",0.5,2,4,…
   t.match(zoe, /^"zoë_1_2_exercise",7,7,.*,5,"zoë_1_2_exercise.ts","zoë","1",,"",0\.5,2,4/);
-  t.match(ben, /^"ben_3_4_exercise",0,7/);
+  // Ben's node never leads, but his other rules survive five attacks.
+  t.match(ben, /^"ben_3_4_exercise",0\.3,7/);
   // "cy",,,,,"NOT GRADED: cy.zip cannot be unzipped: …
   t.match(cy, /^"cy",,,.*cannot be unzipped/);
 
