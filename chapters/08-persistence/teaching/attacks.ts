@@ -20,7 +20,7 @@ import { resetsElectionTimer } from '../../../lib/checks/effects.ts';
 import { electionTimeoutRangeMs } from '../../../lib/cluster/random.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import { Log, logOf } from '../../../lib/node/log.ts';
+import { logOf } from '../../../lib/node/log.ts';
 
 const stores = (run: Run, id: NodeId, command: string) =>
   logOf(run.stateOf(id))
@@ -158,9 +158,9 @@ const forgottenTerm: Attack = {
 
 /**
  * The nodes start with one entry. In an empty log, a write that is one index too low would throw
- * before the crash could show its harm.
+ * before the crash could show its harm. The log is a plain list, for a node that has no `Log`.
  */
-const withOneEntry = { currentTerm: 1, log: Log.empty.append([{ term: 1, command: 'v=1' }]) };
+const withOneEntry = { currentTerm: 1, log: [{ term: 1, command: 'v=1' }] };
 
 const forgottenEntries: Attack = {
   name: 'a follower that crashes after it acknowledges',

@@ -86,8 +86,8 @@ export const reorderedReplies: Attack = {
     run.request('A', 'x=2');
     expectCounted(run);
     run.deliver('AppendEntriesReply', 'B', 'A');
-    // This mistake only wastes time and messages. But marking it `isOnlySlower` would promise full
-    // points, and the rubric holds a leader to Figure 2, where matchIndex only grows.
+    // This mistake only wastes time and messages. But it is not marked `isOnlySlower`, because the
+    // rubric holds a leader to Figure 2, where matchIndex only grows.
     if (matchIndexOf(run, 'B') < 2) {
       beaten({
         network: 'B acknowledges x=1 and then x=2, but the network swaps the two replies.',
