@@ -71,9 +71,12 @@ export function rubricOf(
   };
 }
 
-/** Several features may list the same script, and only its first run is kept. */
+/**
+ * Of several scripts with the same name, only the first is kept. So features may share a script,
+ * and a goal in `idea` replaces a feature's version of it.
+ */
 const dropRepeatedScripts = (runs: readonly GradedRun[]): GradedRun[] =>
-  runs.filter((run) => run === runs.find(({ script }) => script === run.script));
+  runs.filter((run) => run === runs.find(({ script }) => script.name === run.script.name));
 
 /** Lists the safety properties that apply to every node, and so have no `appliesTo` filter. */
 export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>

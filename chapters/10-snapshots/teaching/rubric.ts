@@ -36,6 +36,8 @@ import { repeatedMessages } from '../../../lib/trials/safety/repeated-messages.t
 import { snapshotOfPrefix } from '../../../lib/trials/safety/snapshot-of-prefix.ts';
 import { snapshotRelay } from '../../../lib/trials/safety/snapshot-relay.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
+import type { Trial } from '../../../lib/trials/trial.ts';
+import { logAt, restartAll } from '../../../lib/trials/trial.ts';
 import { rubric as previousRubric } from '../../09-clients/teaching/rubric.ts';
 
 export const snapshots: Feature = {
@@ -73,9 +75,27 @@ export const compactsDisk = difference(
   'A node discards entries only in memory, so the log on its disk keeps growing.',
 );
 
+/**
+ * If no node ever discards an entry, a follower catches up without a snapshot, as it did in chapter
+ * 9. That must earn nothing here. A node may compact later than ours, so the run goes on until the
+ * logs have to be short.
+ */
+const catchUpWithShortLogs: Trial = {
+  ...catchUpBySnapshot,
+  play(run, seed, abilities) {
+    catchUpBySnapshot.play(run, seed, abilities);
+
+    const hasAnyCompacted = run.cluster.nodes.some((id) => logAt(run, id).lastIncludedIndex > 0);
+    if (hasAnyCompacted) return;
+
+    restartAll(run);
+    logCompaction.play(run, seed, abilities);
+  },
+};
+
 /** The points for safety require the `idea` goals. Later chapters inherit only the features. */
 export const rubric = rubricOf([...previousRubric.features, snapshots], {
-  idea: [logCompaction, catchUpBySnapshot],
+  idea: [logCompaction, catchUpWithShortLogs],
   checks: [compactsDisk],
   runs: [goalRun(stormsWithClients)],
 });

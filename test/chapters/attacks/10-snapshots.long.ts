@@ -5,8 +5,11 @@
 import test from 'tape';
 import { chapter } from '../../../chapters/10-snapshots/teaching/chapter.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
+import { graded } from '../../../tools/zoo.ts';
+import { loadExercise } from '../../bugs/edited.ts';
 import { snapshots } from '../../bugs/variants/snapshots.ts';
 import { checkAttacks, lossesIn, slipsOf, storyOf } from './check-attacks.ts';
+import { writeExercise } from './student.ts';
 import { student, thresholds } from './students/10-snapshots.ts';
 
 /** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
@@ -157,6 +160,22 @@ test('a rule that measures its log in another way, or waits longer, loses no att
 
     t.deepEqual(losses.map(storyOf), [], condition);
   }
+});
+
+test('a node passes the test of catching up if it compacts late, but not if it never does', async (t) => {
+  async function failsToCatchUp(threshold) {
+    const code = { ...solvedRules, ...slip('compact-log', '>= compactAfter', `>= ${threshold}`) };
+    const node = await loadExercise(chapter, writeExercise(chapter, code));
+    const { verdict } = graded({ chapter: chapter.name, node }, 1, [
+      'left-behind 0',
+      'left-behind 1',
+    ]);
+    return [...verdict.missed.keys()].some(({ name }) => name === 'left-behind');
+  }
+
+  // The follower has caught up long before index 100, and `short-logs` allows 120 commands.
+  t.notOk(await failsToCatchUp(100));
+  t.ok(await failsToCatchUp(Infinity));
 });
 
 test('no correct variant of our node loses the attack on compact-log', async (t) => {
