@@ -12,13 +12,14 @@ interface Result {
   readonly name: string;
   readonly points: number;
   readonly maxPoints: number;
+  /** The names of the tests that fail, except those that only wait for `safety`. */
+  readonly failedTests: readonly string[];
 }
 
 /** The rule that a verdict names, and whether the mistake is in it. Null if it names none. */
 export type Blame = { readonly rule: string; readonly isRight: boolean } | null;
 
 export interface MistakeResult extends Result {
-  readonly failedTests: readonly string[];
   /** The name of the most serious property that the node violates, if any. */
   readonly brokenCheck: string | null;
   readonly blamed: Blame;
@@ -68,12 +69,12 @@ function formatMarkedStep(isRight: boolean | null): string {
 
 /** Formats a result as a row of a Markdown table. */
 export function rowOf(result: MistakeResult | VariantResult): string {
-  const score = [result.chapter, result.name, `${result.points} of ${result.maxPoints}`];
+  const { chapter, name, points, maxPoints, failedTests } = result;
+  const score = [chapter, name, `${points} of ${maxPoints}`, failedTests.join(', ')];
   // Only the result of a variant has `notes`.
   if ('notes' in result) return formatRow([...score, result.notes]);
   return formatRow([
     ...score,
-    result.failedTests.join(', '),
     result.brokenCheck ?? '',
     formatBlame(result.blamed),
     formatBlame(result.blamedIfHidden),
@@ -113,7 +114,7 @@ export function summarizeZoo({ mistakes, variants }: ZooResults): string {
 
   return [
     `- ${penalized} of ${mistakes.length} mistakes cost points.`,
-    `- ${accepted} of ${variants.length} correct variants get full marks.`,
+    `- ${accepted} of ${variants.length} correct variants get full marks. The others are safe, but skip something that their exercise asks for.`,
     `- For ${rightlyBlamed} of the mistakes, the grader blames the faulty rule.`,
     "- If the grader can't see a node's rules, as with a program in another language, it has to infer the rule from the node's behavior. " +
       `Then it finds the faulty rule for ${rightIfHidden} mistakes, ` +
@@ -131,6 +132,7 @@ export function generateZooPage(results = storedResults()): Map<string, string> 
     '## Mistakes',
     'Each row is a node with one known mistake, and shows how the grader scored and explained it.',
     [
+      '- **failed tests** leaves out the tests that fail only because they wait for `safety`.',
       '- **broken check** is the most serious property that the node violates, if any.',
       '- **blamed** is the rule that the grader blames. It is struck through if the mistake is in another rule.',
       '- **marked step** says whether the grader points to the right step of the run. A step is right if the correct node acts differently there, given the same state and event. If the grader marks two steps, one of them must be right.',
@@ -151,8 +153,8 @@ export function generateZooPage(results = storedResults()): Map<string, string> 
       results.mistakes,
     ),
     '## Correct variants',
-    "Each row is a correct node that differs from our reference solution, so it should get full marks. The **notes** column counts the grader's remarks that cost no points.",
-    formatTable(['chapter', 'variant', 'points', 'notes'], results.variants),
+    "Each row is a correct node that differs from our reference solution, so it should get full marks. A few skip an optimization that their exercise asks for, and lose only the attacks that test it. The **notes** column counts the grader's remarks that cost no points.",
+    formatTable(['chapter', 'variant', 'points', 'failed tests', 'notes'], results.variants),
   ];
   return new Map([['docs/zoo.md', `${parts.join('\n\n')}\n`]]);
 }

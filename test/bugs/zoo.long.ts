@@ -40,7 +40,7 @@ test('for a mistake of each kind, the grader blames the rule and the step as rec
   t.end();
 });
 
-test('a sample of correct variants gets full marks, and the recorded number of notes', (t) => {
+test('a sample of correct variants gets the recorded points and number of notes', (t) => {
   for (const variant of variantsToRegrade) {
     t.deepEqual(resultOfVariant(variant), recordOf(variant), `${variant.name}: ${variant.allowed}`);
   }

@@ -18,7 +18,7 @@ for (const bug of inThisPart(bugs)) {
 }
 
 for (const variant of inThisPart(variants)) {
-  test(`${variant.name} gets full marks, and the recorded number of notes`, (t) => {
+  test(`${variant.name} gets the recorded points and number of notes`, (t) => {
     t.deepEqual(resultOfVariant(variant), recordOf(variant));
     t.end();
   });

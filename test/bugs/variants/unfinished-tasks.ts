@@ -1,4 +1,4 @@
-// Safe nodes that don't do what the task of their exercise says. They keep their points, and get a note.
+// Safe nodes that don't do all that their exercise says. They get a note, or lose the attack that tests it.
 
 import * as chapter4 from '../../../chapters/04-replication/replication.ts';
 import * as chapter7 from '../../../chapters/07-prevote/prevote.ts';
