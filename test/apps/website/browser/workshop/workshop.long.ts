@@ -344,7 +344,8 @@ visit(
     const exportWithoutRules = 'export default { init: voting.init, step: voting.step };';
     const forgetsItsVote = votingSolution.replace(recordVote, '');
     await replaceEditorText(page, `${forgetsItsVote}\n${exportWithoutRules}`);
-    await waitForVerdict(page, '▶ step');
+    await waitForCheck(page);
+    t.match(await textOf(verdictOf(page)), /0 of 7 attacks/, 'an unsafe node without rules');
     await verdictOf(page).getByText('The full verdict').click();
     const exampleLink = verdictOf(page).getByRole('link', {
       name: 'Watch an example of the harm that this kind of mistake can do',
