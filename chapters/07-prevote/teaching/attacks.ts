@@ -9,6 +9,7 @@ import {
   countInFlight,
   electA,
   exchangeNewest,
+  formatLogCommands,
   leads,
   repliesYes,
   three,
@@ -83,7 +84,15 @@ function electFirstLeader(run: Run): void {
   }
   // C has not asked, so a reply to C means that the rule has sent its yes to more than the asker.
   if (countInFlight(run, 'PreVoteReply', 'B', 'C') > 0) deliverStrayReply(run);
-  run.prologue(() => run.settle());
+  run.prologue(() => {
+    run.settle();
+
+    // A whole node may send its first entry only with a heartbeat. The attacks need equal logs.
+    if (formatLogCommands(run, 'C') !== formatLogCommands(run, 'A')) {
+      run.timeout('A', 'heartbeat');
+      run.settle();
+    }
+  });
 }
 
 function failToReplaceLeader(voter: NodeId, candidate: NodeId): never {
