@@ -5,12 +5,7 @@ import { rulesFor } from '../../../lib/rules/rule.ts';
 import { replyTo, whose } from '../../../chapters/09-clients/state.ts';
 import * as chapter10 from '../../../chapters/10-snapshots/snapshots.ts';
 import type { Snapshots } from '../../../chapters/10-snapshots/state.ts';
-import {
-  compactAfter,
-  installed,
-  isComplete,
-  sendNext,
-} from '../../../chapters/10-snapshots/state.ts';
+import { compactAfter, installed, sendNext } from '../../../chapters/10-snapshots/state.ts';
 import type { Variant } from '../bug.ts';
 import { inChapter10 } from '../in-chapter.ts';
 
@@ -37,6 +32,19 @@ const compacting = (after: number, trailing: number) =>
       act.persist({ snapshot: me.snapshot, log });
     },
   });
+
+/** Whether this chunk is the last one, and all chunks before it have arrived. */
+function isComplete(
+  { receiving }: Snapshots['state'],
+  install: Snapshots['messages']['InstallSnapshot'],
+) {
+  return (
+    install.done &&
+    receiving?.term === install.term &&
+    receiving.lastIncludedIndex === install.lastIncludedIndex &&
+    install.offset + install.data.length === receiving.data.length
+  );
+}
 
 export const snapshots: readonly Variant[] = [
   {
