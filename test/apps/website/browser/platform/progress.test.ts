@@ -6,12 +6,12 @@ import {
   saveChallengeWin,
 } from '../../../../../apps/website/browser/platform/progress.ts';
 
-/** Provides an empty `localStorage` until the test ends. */
+/** Provides a `window` with an empty `localStorage` until the test ends. */
 function fakeLocalStorage(t) {
   const items = new Map();
-  const value = { getItem: (key) => items.get(key), setItem: (key, text) => items.set(key, text) };
-  Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
-  t.teardown(() => delete globalThis.localStorage);
+  const localStorage = { getItem: (key) => items.get(key), setItem: (key, text) => items.set(key, text) };
+  Object.defineProperty(globalThis, 'window', { value: { localStorage }, configurable: true });
+  t.teardown(() => delete globalThis.window);
 }
 
 test('only a win with fewer moves replaces the best one', (t) => {
