@@ -4,6 +4,9 @@
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
 import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
+import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import { decideAttack } from '../../../../lib/grader/score/attacks.ts';
+import { LimitError } from '../../../../lib/student-code/errors.ts';
 import { loadExercise, withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -32,4 +35,23 @@ test('a safe node that loses an attack gains no points by reporting a malformed 
   for (const fired of ['5', '[null]']) {
     t.equal(await computePoints(misreportFired(faulty, fired)), expectedPoints, fired);
   }
+});
+
+test('a safe node gains no attack by looping forever in an earlier one', (t) => {
+  const voting = chapterNamed('03-voting');
+  const looping = {
+    init: voting.node.init,
+    step() {
+      throw new LimitError('the node takes too long');
+    },
+  };
+
+  const passesSafety = true;
+  const decisions = judgeAttacks(voting, looping).map((each) => decideAttack(each, passesSafety));
+
+  t.deepEqual(
+    decisions,
+    voting.attacks.map(() => 'lost'),
+  );
+  t.end();
 });

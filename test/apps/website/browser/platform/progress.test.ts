@@ -9,7 +9,10 @@ import {
 /** Provides a `window` with an empty `localStorage` until the test ends. */
 function fakeLocalStorage(t) {
   const items = new Map();
-  const localStorage = { getItem: (key) => items.get(key), setItem: (key, text) => items.set(key, text) };
+  const localStorage = {
+    getItem: (key) => items.get(key),
+    setItem: (key, text) => items.set(key, text),
+  };
   Object.defineProperty(globalThis, 'window', { value: { localStorage }, configurable: true });
   t.teardown(() => delete globalThis.window);
 }
