@@ -9,7 +9,6 @@ import {
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
-  listTimeLimitNotes,
   computeScore,
 } from '../../../lib/grader/report/report.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
@@ -84,7 +83,7 @@ export function buildGradebookRow(
     tests: tests.length,
     seed,
     problem,
-    notes: [...listTimeLimitNotes(tests), ...notes, ...new Set(testNotes)],
+    notes: [...notes, ...new Set(testNotes)],
     byTest,
     files: listGradedFiles(report),
   };

@@ -41,7 +41,8 @@ export class CachingWorkers extends Workers {
     const key = computeCacheKey(job);
     if (key === undefined) return super.run(job, observer);
 
-    const cached = this.cache.get(key);
+    // A job runs alone to find out how long it takes right now, which no stored result can tell.
+    const cached = job.isAlone ? undefined : this.cache.get(key);
     const lacksNotifications = isObserved && !cached?.wasObserved;
     if (cached && !lacksNotifications && this.hasRunsFor(job, cached)) {
       for (const notify of cached.notifications) notify(observer);

@@ -54,11 +54,15 @@ export function findGoToolchain(): string[] {
   return [existsSync(file) ? quoteForShell(file) : 'go', cache, goRoot];
 }
 
+/** The first word may be in quotes, as in `'/my bin/python' raft.py`. They are removed. */
+export function findFirstWord(command: string): string | undefined {
+  const [, , quotedWord, bareWord] = /^\s*(?:(['"])(.+?)\1|(\S+))/.exec(command) ?? [];
+  return quotedWord ?? bareWord;
+}
+
 /** Returns text such as `Go 1.19.8` or `Python 3.10.12`, if a command begins with either tool. */
 export function readToolVersion(command: string): string | undefined {
-  // The first word may be in quotes, as in `'/my bin/python' raft.py`.
-  const [, , quotedWord, bareWord] = /^\s*(?:(['"])(.+?)\1|(\S+))/.exec(command) ?? [];
-  const firstWord = quotedWord ?? bareWord;
+  const firstWord = findFirstWord(command);
   if (firstWord === undefined) return undefined;
 
   // This finds `go` in `/usr/bin/go`, and `py` in `python3.12` or `py.exe`.

@@ -71,8 +71,7 @@ function listScores(tests: readonly TestResult[]): number[] {
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const toClassroomTest = (test: TestResult, detailsLimit: number) => ({
-  // The name is the only text that the reporter prints for every test.
-  name: formatNameWithPoints(test) + (test.wasTooSlow ? ' (the clock decided)' : ''),
+  name: formatNameWithPoints(test),
   status: statuses[test.status],
   message: sanitizeLine(test.verdict, detailsLimit === noDetails ? 60 : 300),
   // test_code is the only explanation that the reporter prints for a failed test.

@@ -2,7 +2,7 @@
 // https://exercism.org/docs/building/tooling/test-runners/interface
 
 import type { Report, TestResult } from './report.ts';
-import { timeLimitNote, isPassed, findMainFailureInReport, listTimeLimitNotes } from './report.ts';
+import { isPassed, findMainFailureInReport } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The tests have no `task_id`, because our exercises are not divided into Exercism's tasks. */
@@ -12,7 +12,7 @@ export function formatExercismReport(report: Report): string {
   const outcome =
     whyNothingRan === undefined
       ? { status: tests.every(isPassed) ? 'pass' : 'fail', tests: listTests(report) }
-      : { status: 'error', message: [whyNothingRan, ...listTimeLimitNotes(tests)].join('\n\n') };
+      : { status: 'error', message: whyNothingRan };
   return JSON.stringify({ version: 3, ...outcome }, null, 2) + '\n';
 }
 
@@ -56,7 +56,5 @@ const toExercismTest = (test: TestResult) => ({
   name: sanitizeLine(test.name),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explainTest(test) }),
-  // `output` is the only text that a passed test can have, so the note goes there.
-  ...(test.wasTooSlow && { output: timeLimitNote }),
   test_code: test.code ?? `// ${test.id}`,
 });

@@ -132,13 +132,6 @@ export interface Report {
 
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
-export const timeLimitNote =
-  'The node timed out, even when nothing else was being graded. This result depends on the speed of the machine, so the score might be different on another machine.';
-
-/** Returns `timeLimitNote` if a test timed out, for formats that don't show a chapter's notes. */
-export const listTimeLimitNotes = (tests: readonly TestResult[]): string[] =>
-  tests.some(({ wasTooSlow }) => wasTooSlow) ? [timeLimitNote] : [];
-
 export interface Score {
   readonly points: number;
   readonly maxPoints: number;

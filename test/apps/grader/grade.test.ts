@@ -1,23 +1,18 @@
 // `gradeSubmission` gives jobs to workers, to check a submission's types and to run its tests, and
 // turns their answers into a report. Most tests here fake those answers. A job that exceeds a limit
-// on wall-clock time may only have met a busy machine, so it is repeated alone (`isAlone`).
+// on wall-clock time may only have met a busy machine, so it is repeated alone (`isAlone`). If
+// that times out, too, a third job runs our starter.
 
-import { chmodSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import test from 'tape';
-import { formatCapstoneReport } from '../../../apps/cli/grade/capstone.ts';
 import { gradeWithDiagnostics } from '../../../apps/cli/watch/answer.ts';
 import { collectExerciseFacts } from '../../../apps/cli/watch/exercise.ts';
-import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
-import { gradeAndCloseSubmission } from '../../../apps/grader/capstone.ts';
 import { loadCourse } from '../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../apps/grader/grade.ts';
+import { NotRunError } from '../../../apps/grader/intake/items.ts';
 import { openSubmissionAtPath } from '../../../apps/grader/submission/submissions.ts';
-import { buildGradebookRow } from '../../../apps/grader/gradebook/summary.ts';
 import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
-import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { computeExerciseStatus } from '../../../lib/grader/exercise-status.ts';
-import { reportFormats } from '../../../lib/grader/report/formats.ts';
 import { validatePointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { buildPassingResult } from '../../../lib/grader/report/results.ts';
@@ -35,13 +30,6 @@ const passed = { results: allPassed };
 const passedButTooSlow = { results: allPassed.map((each) => ({ ...each, wasTooSlow: true })) };
 const timedOut = { stopped: 'grading timed out', wasTooSlow: true };
 const outOfMemory = { stopped: 'grading ran out of memory' };
-
-/**
- * Matches "This result depends on the speed of the machine", however it is wrapped, or the mark
- * "(the clock decided)" after the name of a test.
- */
-const clockWarning =
-  /result\s+depends\s+on\s+the\s+speed\s+of\s+the\s+machine|\(the clock decided\)/;
 
 /** A node whose `step` never returns. That matters only if a job is really run. */
 const loopingNode = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
@@ -61,16 +49,12 @@ async function gradeWith(answerJob, options = {}) {
   });
 }
 
-/** The notes in this report's row of a class's gradebook. */
-const gradebookNotesOf = (report) => buildGradebookRow('ada', 1, report, []).notes.join();
+const isStudentsJob = ({ submitted }) => submitted.files.get(submitted.place).text === loopingNode;
 
-test('a job that times out, but passes alone, passes without a warning', async (t) => {
+test('a job that times out, but passes alone, passes', async (t) => {
   const report = await gradeWith(({ isAlone }) => (isAlone ? passed : timedOut));
 
   t.ok(report.tests.every(isPassed));
-  for (const [format, { write }] of Object.entries(reportFormats)) {
-    t.doesNotMatch(write(report), clockWarning, format);
-  }
 });
 
 test('a job that runs out of memory gets no second attempt, and no points', async (t) => {
@@ -79,55 +63,39 @@ test('a job that runs out of memory gets no second attempt, and no points', asyn
   t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('memory')));
 });
 
-longTest('if a job is too slow even alone, every format warns about the clock', async (t) => {
-  // Each reading of the clock advances it by 200 ms, so the real job reaches its limit quickly.
-  fakeClock(t).msPerLook = 200;
+test('if our starter times out, too, the submission gets no result', async (t) => {
+  for (const answer of [timedOut, passedButTooSlow]) {
+    const error = await gradeWith(() => answer).catch((thrown) => thrown);
 
-  for (const answerJob of [runGradingJob, () => timedOut, () => passedButTooSlow]) {
-    const report = await gradeWith(answerJob);
-
-    for (const [format, { write }] of Object.entries(reportFormats)) {
-      t.match(write(report), clockWarning, format);
-    }
-    t.match(gradebookNotesOf(report), clockWarning, 'the summary of a class');
-    t.match(formatCapstoneReport([roles], report, false), clockWarning, 'a capstone');
+    t.ok(error instanceof NotRunError);
   }
 });
 
-/** Until the test ends, the command `go` is a script whose `go build` sleeps for ten minutes. */
-function installSlowGo(t) {
-  const tools = createFolderWith({
-    go: '#!/bin/sh\ncase $1 in env) echo /nowhere;; build) exec sleep 600;; esac',
-  });
-  chmodSync(join(tools, 'go'), 0o755);
+test('if the grader fails on our starter, the timeout does not become a grade', async (t) => {
+  const answerJob = (job) => (isStudentsJob(job) ? timedOut : { failed: 'a bug of ours' });
 
-  const originalPath = process.env.PATH;
-  process.env.PATH = tools + delimiter + originalPath;
-  t.teardown(() => {
-    process.env.PATH = originalPath;
-  });
-}
+  const error = await gradeWith(answerJob).catch((thrown) => thrown);
 
-longTest(
-  'if a build exceeds its time limit, every format says so',
-  { skip: process.platform === 'win32' },
-  async (t) => {
-    installSlowGo(t);
-    const scope = { chapters: milestones, isCapstone: true, allowsUnsandboxed: true };
-    const folder = createFolderWith({ 'raft.go': 'package main\n\nfunc main() {}\n' });
-    const submission = await openSubmissionAtPath(folder, scope);
-    for (const { submitted } of submission.exercises.values()) submitted.maxBuildSeconds = 0.1;
-    const course = await loadCourse(undefined, milestones);
-    const grading = { course, seed: 1, workers: new Workers(0) };
+  t.equal(error.message, 'a bug of ours');
+});
 
-    const report = await gradeAndCloseSubmission(submission, scope, grading);
+longTest('if our starter is on time in the sandbox, a timeout costs the points', async (t) => {
+  // The clock stands still, so the starter can't be late.
+  fakeClock(t);
+  const starterResults = [];
+  const answerJob = async (job) => {
+    if (isStudentsJob(job)) return timedOut;
+    starterResults.push(await runGradingJob(job));
+    return starterResults[0];
+  };
 
-    for (const [format, { write }] of Object.entries(reportFormats)) {
-      t.match(write(report), /the build timed out after 0\.1 s/, format);
-    }
-    t.match(gradebookNotesOf(report), clockWarning);
-  },
-);
+  const { tests } = await gradeWith(answerJob);
+
+  t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('timed out')));
+  t.equal(starterResults.length, 1);
+  // "In step 1, A is a follower, but A has no election timer running."
+  t.match(starterResults[0].results[0].verdict, /^In step 1,/, 'the starter takes steps');
+});
 
 test('a type error is noted on one test, and costs no points', async (t) => {
   const typeError = { kind: 'slip', file: 'raft.ts', line: 2, expression: 'x', message: 'no' };
@@ -142,8 +110,7 @@ test('a type error is noted on one test, and costs no points', async (t) => {
   ];
 
   for (const { typeCheck, expected } of cases) {
-    // Being too slow adds a note, too. It must not replace the note about the type error.
-    const answerJob = ({ kind }) => (kind === 'types' ? typeCheck : passedButTooSlow);
+    const answerJob = ({ kind }) => (kind === 'types' ? typeCheck : passed);
 
     const { tests } = await gradeWith(answerJob, { skipTypes: false });
 

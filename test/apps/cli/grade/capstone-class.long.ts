@@ -220,13 +220,14 @@ print(child.pid, file=open('${pidFile}', 'a'))`,
     // "File too large (the size limit is 20 MB per file)"
     disk: /File too large.*20 MB/,
     helper: /Exception: none/,
+    sleeper: /did not print a line within 10 s/,
     // "./raft.go:3:15: undefined: missing"
     typo: /raft.go:3.*undefined: missing/,
   };
   for (const [name, problem] of Object.entries(expectedProblems)) {
     t.match(rows[name].problem, problem, name);
   }
-  t.match(rows.sleeper.notes.join(), /timed out, even when nothing else was being graded/);
+  t.equal(rows.sleeper.points, 0, 'our starter is on time, so the timeout counts');
   t.deepEqual(rows.memory.notes, [
     'raft.py cannot be loaded: MemoryError (the memory limit is 250 MB per process).',
   ]);

@@ -6,7 +6,6 @@ import test from 'tape';
 import {
   redactHiddenTests,
   findMainFailureInReport,
-  listTimeLimitNotes,
   formatScore,
   computeScore,
 } from '../../../../lib/grader/report/report.ts';
@@ -66,17 +65,6 @@ test("the main failure comes from the report's main chapter, if that has a failu
 
   t.equal(findMainFailureId(['a/main', 'b/failed'], mainChapter), 'b/failed');
   t.equal(findMainFailureId(['a/failed', 'b/passed'], mainChapter), 'a/failed');
-  t.end();
-});
-
-test('a report gets a note about the time limit only if one of its tests was too slow', (t) => {
-  const quick = resultOf('a/quick');
-  const slow = resultOf('a/slow', { wasTooSlow: true });
-
-  const notesIfQuick = listTimeLimitNotes([quick]);
-  const notesIfSlow = listTimeLimitNotes([quick, slow]);
-
-  t.deepEqual([notesIfQuick.length, notesIfSlow.length], [0, 1]);
   t.end();
 });
 
