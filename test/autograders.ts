@@ -36,6 +36,11 @@ const [githubWorkflow] = readCodeBlocks('yaml');
 /** What chapter 3, which all the recipes grade, is worth. */
 const maxPoints = 35;
 
+const hiddenSuite = `import test from 'tape';
+import { underTest } from 'raft-notebook';
+const { start } = underTest(3);
+test('secret', async (t) => t.ok(start('A', 'B', 'C').leader()));`;
+
 const readJson = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 
 /** Keeps the lines that name /autograder/. The others install things for the whole computer. */
@@ -164,8 +169,22 @@ function bundleCourse(t: Test, { course, sh }: Platform): string {
   mkdirSync(join(course, 'submissions'));
   writeFileSync(join(course, 'submissions/ada.ts'), forgetfulVoterSource);
   writeFileSync(join(course, 'bundle.sh'), bundleScript);
-  const filesBefore = listFilesWithTimes();
   const autograders = join(course, '../classroom50/CLASSROOM/autograders');
+
+  const settingsFile = join(course, 'course.json');
+  const suiteFile = join(course, '03-voting/course.ts');
+  const pointsFile = join(course, 'points.json');
+  const originals = new Map(
+    [settingsFile, suiteFile, pointsFile].map((file) => [file, readFileSync(file)]),
+  );
+  writeFileSync(settingsFile, JSON.stringify({ hidden: ['03-voting/secret'] }));
+  writeFileSync(suiteFile, hiddenSuite);
+  writeFileSync(pointsFile, JSON.stringify({ '03-voting': { safety: 1, secret: 1 } }));
+  sh(course, runBundleScript, 2);
+  t.notOk(existsSync(autograders), 'nothing is copied from a course with a hidden test');
+  for (const [file, content] of originals) writeFileSync(file, content);
+
+  const filesBefore = listFilesWithTimes();
   // The manual of an earlier release had teachers put the whole tarball there.
   cpSync(join(course, '.vendor'), join(autograders, 'ASSIGNMENT/course/.vendor'), {
     recursive: true,

@@ -11,8 +11,9 @@
 
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
-import { reportFormatNames } from '../../../lib/grader/report/formats.ts';
-import { parseSeedFlag, createSubcommand } from '../../../lib/terminal/flags.ts';
+import { listEditedRuleFiles } from '../../../lib/chapter/edited-rules.ts';
+import { isPlatformFormat, reportFormatNames } from '../../../lib/grader/report/formats.ts';
+import { parseSeedFlag, createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import type { RawGradeFlags } from './run-grade.ts';
@@ -87,6 +88,7 @@ export const createGradeCommand = (
     )
     .option('--skip-types', 'do not type-check')
     .action(async (first: string | undefined, more: string[], flags: RawGradeFlags) => {
+      rejectEditedRules(flags);
       if (!sharedWorkers) {
         // A worker thread starts up while the main thread loads the grader.
         const { startThreadEarly } = await import('../../grader/jobs/workers.ts');
@@ -97,6 +99,19 @@ export const createGradeCommand = (
       const args = first === undefined ? [] : [first, ...more];
       onOutcome(await runGradeCommand(args, flags, sharedWorkers));
     });
+
+/**
+ * Every exercise runs on top of our rules, so an edit of those can cost correct work its points.
+ * main.ts has already named the edited files, and said how to undo the edits.
+ */
+function rejectEditedRules({ all, format }: RawGradeFlags): void {
+  const recordsGrades = all === true || isPlatformFormat(format);
+  if (!recordsGrades || listEditedRuleFiles().length === 0) return;
+
+  throw new UsageError(
+    "Nothing was graded, because the notebook's own rules are edited, which can make the grades wrong. Undo the edits, and then grade again.",
+  );
+}
 
 const exitCodes = { passed: 0, testFailed: 1, graderFailed: 3 };
 

@@ -298,6 +298,11 @@ async function loadCourseAndWarn(
   assignments: readonly Assignment[],
 ): Promise<Course> {
   const course = await loadCourse(flags.course, assignments, flags.seed);
+  if (flags.format === 'classroom50' && course.hidden.length > 0) {
+    throw new UsageError(
+      `Classroom 50 publishes a course's files, so students could read this course's hidden tests. Nothing was graded. Use a copy of the course without those tests, and without "hidden" in its ${courseSettingsFile}.`,
+    );
+  }
   for (const warning of course.warnings) console.error(warning);
   return course;
 }

@@ -12,7 +12,6 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { listEditedRuleFiles } from '../../../lib/chapter/edited-rules.ts';
 import { gradeAndCloseSubmission } from '../capstone.ts';
 import { prepareReportForClass, listSubmissionReviewNotes } from './review-notes.ts';
 import { chooseCanvasColumn } from './canvas-column.ts';
@@ -309,11 +308,7 @@ function findToolVersion({ exercises }: Submission): string | undefined {
 function buildRowForError(name: string, seed: number, error: unknown): GradebookRow {
   const reason = error instanceof Error ? error.message : String(error);
   if (error instanceof NotRunError) return buildUngradedRow(name, seed, reason);
-
-  const [editedFile] = listEditedRuleFiles();
-  const suspicion =
-    editedFile === undefined ? '' : `Your changes to ${editedFile} might be the cause. `;
-  return buildGraderFailureRow(name, seed, suspicion + reason);
+  return buildGraderFailureRow(name, seed, reason);
 }
 
 /**

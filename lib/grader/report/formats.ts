@@ -33,6 +33,10 @@ export const reportFormatNames = [
 
 export type ReportFormatName = (typeof reportFormatNames)[number];
 
+/** Whether a platform records a result in this format as a grade. People read the other formats. */
+export const isPlatformFormat = (name: ReportFormatName): boolean =>
+  !['text', 'html', 'tap'].includes(name);
+
 const withRedaction = (write: ReportFormat['write']) => (report: Report) =>
   write(redactHiddenTests(report));
 

@@ -3,7 +3,15 @@
 // ours. The tests run real commands in one copy of the checkout, and each undoes its edits to ours.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
@@ -145,8 +153,6 @@ test('a syntax error in our rules is located, and the suggested command undoes i
 test('if an edit derails one of our scripts, grading points to the edit', async (t) => {
   // With this edit, two of three votes elect nobody, so a script waits in vain for a leader.
   edit(t, rulesFile, originalRules.replace('>= majority(me)', '> majority(me)'));
-  mkdirSync(join(checkout, 'class'));
-  save('class/ada.ts', solutionText(chapterNamed('04-replication')));
 
   for (const command of ['grade 4', 'progress']) {
     const { status, stderr } = runNotebook(command);
@@ -155,11 +161,27 @@ test('if an edit derails one of our scripts, grading points to the edit', async 
     t.match(stderr, /The command failed, possibly because of your edit\. Error: No AppendEntries/);
     t.doesNotMatch(stderr, /crashed with an internal error/);
   }
+});
 
-  const { stdout } = runNotebook('grade --all class --chapter 4 --out results');
+test('with edited rules, no class is graded, and no platform gets a result', async (t) => {
+  edit(t, rulesFile, `${originalRules}export const mine = 1;\n`);
+  mkdirSync(join(checkout, 'class'));
+  save('class/ada.ts', solutionText(chapterNamed('01-roles')));
+  const platforms = ['gradescope', 'classroom', 'classroom50', 'junit', 'exercism'];
+  const gradeAda = (args) => runNotebook(`grade ${args} --chapter 1 --skip-types --out result`);
 
-  // "ada: The grader failed: Your changes to chapters/03-voting/voting.ts might be the cause."
-  t.match(stdout, /ada: .*Your changes to chapters\/03-voting\/voting\.ts might be the cause/);
+  for (const args of ['class --all', ...platforms.map((each) => `class --format ${each}`)]) {
+    const { status, stderr } = gradeAda(args);
+
+    t.same([status, existsSync(join(checkout, 'result'))], [userMistake, false], args);
+    // "git checkout HEAD chapters/03-voting/voting.ts", and then "Nothing was graded, because …"
+    t.match(stderr, /git checkout HEAD \S+voting\.ts\s+Nothing was graded/);
+  }
+
+  const { status, stderr } = gradeAda('class');
+
+  t.equal(status, 0, 'a result for a person is still written');
+  t.match(stderr, /^You have edited the notebook's own rules/);
 });
 
 test('an edit that keeps our rules from loading is not called a crash or a missing package', async (t) => {
