@@ -20,8 +20,8 @@ import {
 } from './disk-format.ts';
 import { DiskFile } from './disk.ts';
 import { readBytesOrEmpty, makeFolderDurably, replaceFileDurably, writeAllBytes } from './files.ts';
-import type { Unlock } from './lock.ts';
-import { tryLock } from './lock.ts';
+import type { Unlock } from '../../lib/files/lock.ts';
+import { tryLock } from '../../lib/files/lock.ts';
 import { describeNodeReplacement } from './lost-entries.ts';
 import { readFirstReceiver } from './read-records.ts';
 

@@ -25,7 +25,7 @@ import {
   listStartedNodes,
   writeStartedNodes,
 } from '../../database/started-nodes.ts';
-import { tryLock } from '../../database/lock.ts';
+import { tryLock } from '../../../lib/files/lock.ts';
 import { describeClusterAvailability } from '../../database/cluster-status.ts';
 import { ClusterProcesses } from '../../database/processes.ts';
 import { findCrossOriginProblem, plainTextHeaders } from '../../database/cross-origin.ts';

@@ -3,18 +3,11 @@
 // user's capstone (a Raft written from scratch), a class, and one submission. A "course" holds a
 // teacher's seed, points, and tests. The "runs folder" gets the failing runs and an HTML report.
 
-import {
-  accessSync,
-  appendFileSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
+import { accessSync, appendFileSync, constants, existsSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { randomInt } from 'node:crypto';
 import { gradedChapters } from '../../../chapters/chapters.ts';
+import { makeFolder } from '../../../lib/files/make-folder.ts';
 import { formatClassroomOutput } from '../../../lib/grader/report/classroom.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
 import { reportFormats } from '../../../lib/grader/report/formats.ts';
@@ -382,7 +375,7 @@ function assertOutputsWritable({ out }: Flags, runsFolder: string): void {
  * have no points, and so look like a zero.
  */
 function assertWritable(file: string): void {
-  mkdirSync(dirname(file), { recursive: true });
+  makeFolder(dirname(file));
   if (isStream(file)) return;
 
   accessSync(dirname(file), constants.W_OK);

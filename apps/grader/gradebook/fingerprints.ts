@@ -1,5 +1,6 @@
 // `grade --all --continue` keeps a stored result unless it is out of date. To tell, it compares two
 // hashes that this file computes: one of the grading's settings, and one of the student's files.
+// The files that a course's tests read can differ by student, so course/files-read.ts hashes those.
 
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';

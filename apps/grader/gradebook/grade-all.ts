@@ -12,6 +12,7 @@
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { UsageError } from '../../../lib/terminal/flags.ts';
 import { gradeAndCloseSubmission } from '../capstone.ts';
 import { prepareReportForClass, listSubmissionReviewNotes } from './review-notes.ts';
 import { chooseCanvasColumn } from './canvas-column.ts';
@@ -64,6 +65,24 @@ export async function gradeAll(
   downloads: readonly Download[],
   batch: GradingBatch,
 ): Promise<GradingOutcome> {
+  try {
+    return await batch.results.whileLocked(() => gradeIntoFolder(downloads, batch));
+  } catch (error) {
+    if (!isDiskFull(error)) throw error;
+    throw new UsageError(
+      `The disk is full, so the grading stopped (${error.message}). Free some space, and then run this command again with \`--continue\`, which keeps the finished results.`,
+    );
+  }
+}
+
+/** Of an error on another thread, only the message arrives. Node.js begins it with the code. */
+const isDiskFull = (error: unknown): error is Error =>
+  error instanceof Error && /^(ENOSPC|EDQUOT): /.test(error.message);
+
+async function gradeIntoFolder(
+  downloads: readonly Download[],
+  batch: GradingBatch,
+): Promise<GradingOutcome> {
   const { results, course, isContinued } = batch;
 
   // `results.earlierRows` are the rows as this grading found them. `results.finishedRows` are those
@@ -71,7 +90,7 @@ export async function gradeAll(
   const plan = await planRegrading(downloads, results, batch, isContinued);
   results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
 
-  results.beginGrading();
+  await results.beginGrading();
   const gradedRows = await updateResults(plan, batch);
   const storedRows = await addSetAsideResults(gradedRows, downloads, plan, batch);
   const column = chooseCanvasColumn(results.finishedRows, storedRows);
@@ -207,8 +226,15 @@ async function forEachWithProgress<Item>(
   const formatProgress = () => `${doneCount} of ${items.length} ${label}`;
   const showProgress = () =>
     process.stderr.write(isTTY ? `\r${formatProgress()}` : `${formatProgress()}\n`);
+  const trySave = () => {
+    try {
+      save();
+    } catch {
+      // An error in a timer would crash the process. If it lasts, the final `save` throws it.
+    }
+  };
   const timers = [
-    setInterval(save, saveIntervalMs),
+    setInterval(trySave, saveIntervalMs),
     setInterval(showProgress, isTTY ? progressIntervalMs.terminal : progressIntervalMs.log),
   ];
 
@@ -266,6 +292,9 @@ async function gradeUpload(
     const toolVersion = commands ? undefined : findToolVersion(submission);
     return toolVersion ? { ...row, toolVersion } : row;
   } catch (error) {
+    // The other students would fail in the same way.
+    if (isDiskFull(error)) throw error;
+
     results.removeResult(name);
     return { ...buildRowForError(name, seed, error), needsRetry: true };
   } finally {

@@ -123,7 +123,7 @@ function describeCause(old: StoredRow, row: StoredRow): string {
     return 'because the settings changed, and possibly the work, too';
   }
 
-  const haveSettingsChanged = old.gradingHash !== row.gradingHash;
+  const haveSettingsChanged = old.gradingHash !== row.gradingHash || hasDataChanged(old, row);
   if (hasWorkChanged(old, row)) {
     return haveSettingsChanged
       ? 'because the work and the settings changed'
@@ -134,9 +134,15 @@ function describeCause(old: StoredRow, row: StoredRow): string {
   const hasToolChanged = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
   if (haveSettingsChanged || hasToolChanged) return 'because the settings changed';
 
+  if (old.wasTooSlow) return 'because it timed out before';
   return old.needsRetry
     ? 'because it could not be graded before'
     : 'although the work and the settings are the same';
+}
+
+/** Whether a file that the course's tests read in both gradings had another content. */
+function hasDataChanged({ filesRead: old = {} }: StoredRow, { filesRead = {} }: StoredRow) {
+  return Object.entries(filesRead).some(([path, hash]) => path in old && old[path] !== hash);
 }
 
 export function describeGradeChanges(changes: readonly GradeChange[]): string {

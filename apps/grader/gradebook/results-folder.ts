@@ -4,8 +4,12 @@
 // grading can continue. Reports and gradebooks are written through WrittenFiles, which moves a file
 // aside if the teacher has edited it, and recognizes the grader's files by "claiming" them.
 
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Unlock } from '../../../lib/files/lock.ts';
+import { tryLock } from '../../../lib/files/lock.ts';
+import { makeFolder } from '../../../lib/files/make-folder.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
 import { reportFormats } from '../../../lib/grader/report/formats.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
@@ -74,6 +78,7 @@ export class ResultsFolder {
   readonly #rowsFile;
   /** Holds `finishedRows`, and exists only while a grading is unfinished. */
   readonly #finishedRowsFile;
+  #unlock: Unlock | undefined;
 
   /** Writes nothing. Throws UsageError if the stored rows are damaged. */
   constructor(path: string, format: ReportFormatName) {
@@ -86,6 +91,31 @@ export class ResultsFolder {
     this.#finishedRowsFile = join(path, '.finished-rows.json');
     this.earlierRows = readRows(this.#rowsFile) ?? [];
     this.finishedRows = readRows(this.#finishedRowsFile) ?? this.earlierRows;
+  }
+
+  /**
+   * Calls `grade`, and keeps other gradings out of the folder meanwhile. Throws UsageError if one
+   * is there already. A new folder is locked only once `beginGrading` has created it.
+   */
+  async whileLocked<Result>(grade: () => Promise<Result>): Promise<Result> {
+    try {
+      if (existsSync(this.path)) await this.#lock();
+      return await grade();
+    } finally {
+      this.#unlock?.();
+      this.#unlock = undefined;
+    }
+  }
+
+  async #lock(): Promise<void> {
+    this.#unlock ??= await tryLock(this.path);
+
+    // The rows were read without the lock, so another grading may have come and gone since.
+    const areRowsCurrent = isDeepStrictEqual(readRows(this.#rowsFile) ?? [], this.earlierRows);
+    if (this.#unlock && areRowsCurrent) return;
+    throw new UsageError(
+      `Another grading is using the folder ${this.path}, so nothing was graded. Run this command again when that grading has finished, or use \`--out\` to choose a different results folder.`,
+    );
   }
 
   /** Throws UsageError if results with these names would overwrite unrelated files. */
@@ -109,8 +139,10 @@ export class ResultsFolder {
    * Must be called before any other change. It saves the last finished rows, so that a grading that
    * is interrupted and continued still knows which grades it has changed.
    */
-  beginGrading(): void {
-    mkdirSync(this.path, { recursive: true });
+  async beginGrading(): Promise<void> {
+    makeFolder(this.path);
+    await this.#lock();
+
     writeAtomically(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
     if (!this.#files.hadList) this.#claimFilesOfOldRelease();
   }

@@ -11,6 +11,7 @@ import {
   findMainFailureInReport,
   computeScore,
 } from '../../../lib/grader/report/report.ts';
+import type { FilesRead } from '../course/files-read.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 
 /** The result of one submission. */
@@ -31,6 +32,10 @@ export interface GradebookRow {
   readonly byTest?: Readonly<Record<string, number>>;
   /** The files that were graded. */
   readonly files?: readonly string[];
+  /** The files that the course's own tests read while they graded this submission. */
+  readonly filesRead?: FilesRead;
+  /** Set if a test hit a time limit, so that another attempt may give other points. */
+  readonly wasTooSlow?: true;
   readonly hasGraderFailed?: true;
   /**
    * The results of the student's other versions. Only the terminal shows them; no file that is
@@ -73,7 +78,10 @@ export function buildGradebookRow(
 
   const failed = tests.filter((test) => !isPassed(test));
   const worstFailure = findMainFailureInReport(report) ?? failed[0];
-  const problem = sanitizeLine(worstFailure?.verdict ?? '', maxCharactersInProblem);
+  // A verdict's final colon introduces its details, which the gradebook leaves out.
+  const verdict = (worstFailure?.verdict ?? '').replace(/:\s*$/, '.');
+  const problem = sanitizeLine(verdict, maxCharactersInProblem);
+  const filesRead = tests.flatMap((test) => Object.entries(test.filesRead ?? {}));
   const testNotes = tests.map(({ doubt }) => doubt).filter((note) => note !== undefined);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
@@ -86,6 +94,8 @@ export function buildGradebookRow(
     notes: [...notes, ...new Set(testNotes)],
     byTest,
     files: listGradedFiles(report),
+    ...(filesRead.length > 0 && { filesRead: Object.fromEntries(filesRead) }),
+    ...(tests.some(({ wasTooSlow }) => wasTooSlow) && { wasTooSlow: true }),
   };
 }
 

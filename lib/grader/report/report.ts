@@ -95,6 +95,8 @@ export interface TestResult {
   readonly attacks?: readonly AttackResult[];
   /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */
   readonly wrongFunction?: Problem;
+  /** Set on a course's own tests: a hash of each file that their suite has read, by its path. */
+  readonly filesRead?: Readonly<Record<string, string>>;
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
   /** Whether the program hit a time limit, so that a faster machine might give another result. */

@@ -534,19 +534,19 @@ longTest('a result is graded again only if its work, page, or settings change', 
   t.match(first, /Results: 0 kept, 3 graded, 0 removed/);
 
   const unchanged = await continueGrading();
-  t.match(unchanged, /3 kept, 0 graded/);
+  t.match(unchanged, /2 kept, 1 graded/, 'Eve has no grade, so she is tried again each time');
 
   writeFileSync(join(download, 'bob/util.ts'), '');
   const withNewFile = await continueGrading();
-  t.match(withNewFile, /2 kept, 1 graded/, 'Bob has another file');
+  t.match(withNewFile, /1 kept, 2 graded/, 'Bob has another file');
 
   rmSync(join(out, 'ada.html'));
   const withoutPage = await continueGrading();
-  t.match(withoutPage, /2 kept, 1 graded/, "Ada's page is missing");
+  t.match(withoutPage, /1 kept, 2 graded/, "Ada's page is missing");
 
   cpSync(join(course, '01-roles'), join(course, '02-terms'), { recursive: true });
   const withNextChapter = await continueGrading();
-  t.match(withNextChapter, /3 kept, 0 graded/, "next week's tests don't count");
+  t.match(withNextChapter, /2 kept, 1 graded/, "next week's tests don't count");
 
   writeFileSync(join(course, 'node_modules/shared/inner.js'), '// Changed');
   const withChangedPackage = await continueGrading();

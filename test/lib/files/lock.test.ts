@@ -1,4 +1,4 @@
-// Only one process at a time may use a node's folder. `tryLock` returns a function that unlocks the
+// Only one process at a time may use a folder. `tryLock` returns a function that unlocks the
 // folder, or undefined if it is locked already.
 
 import { spawn } from 'node:child_process';
@@ -7,9 +7,9 @@ import fs from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { lockNodeFolder } from '../../../apps/database/folder.ts';
-import { tryLock } from '../../../apps/database/lock.ts';
+import { tryLock } from '../../../lib/files/lock.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { createEmptyFolder } from './folders.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { longTest } from '../../tiers.ts';
 
 test('a lock holds for every path to its folder, and for no other folder', async (t) => {
@@ -34,7 +34,7 @@ test('a lock holds for every path to its folder, and for no other folder', async
 
 /** Starts a process that locks the folder and keeps running. Returns it once it has the lock. */
 async function lockInChildProcess(t, folder) {
-  const script = `require('./apps/database/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
+  const script = `require('./lib/files/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
   const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {
     cwd: packageRoot,
   });

@@ -1,0 +1,62 @@
+// `recordFilesRead` lists the files that a course's suite reads, and `haveFilesChanged` tells later
+// whether a result that depends on them is out of date.
+
+import fs, { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import test from 'tape';
+import { haveFilesChanged, recordFilesRead } from '../../../../apps/grader/course/files-read.ts';
+import { createFolderWith } from '../handed-in.ts';
+
+const createCourse = () =>
+  fs.realpathSync(createFolderWith({ 'data/a.json': '1', 'data/more/b.json': '1' }));
+
+const suiteOf = (course) => join(course, '01-roles/course.ts');
+
+const record = async (course, read) =>
+  (await recordFilesRead(suiteOf(course), async () => read())).filesRead;
+
+test('each way to read a file makes a later change to that file count', async (t) => {
+  const cases = [
+    ['data/a.json', (file) => fs.readFileSync(file, 'utf8')],
+    ['data/a.json', (file) => fs.readFileSync(pathToFileURL(file))],
+    ['data/a.json', (file) => fs.promises.readFile(file)],
+    ['data/a.json', (file) => once(fs.createReadStream(file).resume(), 'close')],
+    ['data/a.json', (file) => require(file)],
+    ['data/new.json', (file) => fs.existsSync(file)],
+    ['data/new.json', (file) => fs.readdirSync(join(file, '..'))],
+    ['data/more/new.json', (file) => fs.readdirSync(join(file, '../..'), { recursive: true })],
+  ];
+
+  for (const [name, read] of cases) {
+    const course = createCourse();
+    const filesRead = await record(course, () => read(join(course, name)));
+    t.notOk(haveFilesChanged(filesRead, suiteOf(course)), `unchanged: ${String(read)}`);
+
+    writeFileSync(join(course, name), '2');
+
+    t.ok(haveFilesChanged(filesRead, suiteOf(course)), `changed: ${String(read)}`);
+  }
+});
+
+test("a suite's own output, and what other work reads meanwhile, are no inputs", async (t) => {
+  const course = createCourse();
+  const log = join(course, 'log.txt');
+
+  const recording = record(course, () => fs.appendFileSync(log, Buffer.from('ran')));
+  fs.readFileSync(join(course, 'data/a.json'));
+
+  t.deepEqual(await recording, {});
+});
+
+test('in a course that has moved, the files at the new place count', async (t) => {
+  const course = createCourse();
+  const filesRead = await record(course, () => fs.readFileSync(join(course, 'data/a.json')));
+  const moved = createFolderWith({});
+  cpSync(course, moved, { recursive: true });
+  rmSync(join(course, 'data'), { recursive: true });
+
+  t.notOk(haveFilesChanged(filesRead, suiteOf(moved)));
+  t.ok(haveFilesChanged(filesRead, suiteOf(course)));
+});
