@@ -59,6 +59,15 @@ test('a program is graded once for each chapter and seed, until an import change
   }
 });
 
+test('a job that must run alone is really run, even if its result is known', async (t) => {
+  const { submit } = createCache(t);
+  await submit('passed');
+
+  const isGraded = await submit('passed', { isAlone: true });
+
+  t.ok(isGraded);
+});
+
 test('a failure is graded again if its run was overwritten or deleted', async (t) => {
   const { root, submit } = createCache(t);
   await submit('failed');
