@@ -87,15 +87,14 @@ function continueGrading(t: test.Test, resultsFolder: string, ...args: string[])
   return { stdout, row };
 }
 
-test("`grade --continue` keeps the seed, and points out a student's better earlier work", (t) => {
+test("`grade --continue` keeps the seed, and grades a student's last submission", (t) => {
   const [releasedRow] = storedJson('class/.rows.json.gz');
   const onTime = createFolderWith({ 'bob_4002_90002_exercise.ts': solved });
   const late = createFolderWith({ 'bob_LATE_4002_90004_exercise-1.ts': faulty });
 
   const { stdout, row } = continueGrading(t, 'class', onTime, late, '--skip-types');
 
-  // "Another version of this student's work earns more points in 01-roles. … earns 20."
-  t.match(stdout, /Another version of this student's work earns more.* earns 20/);
+  t.match(stdout, /bob_4002_90002_exercise.ts in .*: replaced by bob_LATE/);
   t.equal(row.seed, releasedRow.seed);
   t.end();
 });

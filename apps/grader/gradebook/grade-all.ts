@@ -2,13 +2,11 @@
 // each submission and a gradebook for the teacher.
 //
 // A "download" is a folder or zip file of submissions, as a course platform exports it. A "row" is
-// the stored result of one submission. Work that was "set aside" is a version of a student's work
-// other than the version that counts. Read this file first, and then follow the phases:
+// the stored result of one submission. Read this file first, and then follow the phases:
 // 1. downloads.ts opens the downloads.
 // 2. regrading.ts plans what to grade. It asks latest-work.ts which work of each student counts.
 // 3. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
-// 4. set-aside.ts grades the other versions, which versions.ts lists.
-// 5. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
+// 4. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -22,13 +20,18 @@ import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { listGradeChanges, describeGradeChanges } from './grade-changes.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
-import { byItemName, NoWorkError, SubmissionRefusedError, NotRunError } from '../intake/items.ts';
+import {
+  byItemName,
+  DoubtfulChoiceError,
+  NoWorkError,
+  SubmissionRefusedError,
+  NotRunError,
+} from '../intake/items.ts';
 import type { HashedUpload } from './latest-work.ts';
 import { openProgramInFolder } from '../submission/programs.ts';
 import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
-import { gradeSetAside, formatBetterWorkReminder, describeSetAsideWork } from './set-aside.ts';
 import type { Submission } from '../submission/submissions.ts';
 import { emptySubmission, openSubmissionInFolder } from '../submission/submissions.ts';
 import type { GradebookEntry, GradebookRow } from './summary.ts';
@@ -94,8 +97,7 @@ async function gradeIntoFolder(
   results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
 
   await results.beginGrading();
-  const gradedRows = await updateResults(plan, batch);
-  const storedRows = await addSetAsideResults(gradedRows, downloads, plan, batch);
+  const storedRows = await updateResults(plan, batch);
   const column = chooseCanvasColumn(results.finishedRows, storedRows);
   results.saveRows(storedRows.map((row) => ({ ...row, column })));
 
@@ -108,7 +110,7 @@ async function gradeIntoFolder(
 
   const rows = entries.map(([, row]) => row);
   const leftOut = [...new Set(downloads.flatMap((each) => each.leftOut)), ...plan.superseded];
-  const classNotes = [...describeSetAsideWork(storedRows), ...course.warnings, ...plan.reviewNotes];
+  const classNotes = [...course.warnings, ...plan.reviewNotes];
   const sections = [
     formatGradebookTable(rows, leftOut, classNotes),
     isContinued || results.earlierRows.length > 0 ? formatCounts(plan) : '',
@@ -119,7 +121,6 @@ async function gradeIntoFolder(
       : '',
     results.takeKeptFilesNotice(),
     uploadAdvice,
-    formatBetterWorkReminder(storedRows),
   ];
   return {
     text: sections.join(''),
@@ -170,7 +171,7 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
     if (collidesWithNewRow(row)) results.removeResult(row.name);
   }
 
-  await forEachWithProgress(toGrade, { label: 'graded', save }, async (upload) => {
+  await forEachWithProgress(toGrade, save, async (upload) => {
     const row = await gradeUpload(upload, batch, seed);
     setRow(upload, { ...row, gradingHash });
     // `commands` come from `--exec` and `--build`, and may write into the student's folder.
@@ -188,45 +189,18 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   );
 }
 
-/** Adds to each row without full marks what the student's other versions would earn. */
-async function addSetAsideResults(
-  gradedRows: readonly StoredRow[],
-  downloads: readonly Download[],
-  { latest }: RegradingPlan,
-  batch: GradingBatch,
-): Promise<StoredRow[]> {
-  const { results, isContinued } = batch;
-  const earlierRows = isContinued ? results.earlierRows : [];
-  const context = { ...batch, downloads, latest, earlierRows };
-
-  const hasFullMarks = ({ points, maxPoints }: StoredRow) =>
-    points !== null && points === maxPoints;
-  const rowsToCheck = gradedRows.filter((row) => !row.needsRetry && !hasFullMarks(row));
-
-  const rows = [...gradedRows];
-  const save = () => results.saveRows(rows);
-  await forEachWithProgress(rowsToCheck, { label: 'checked for other work', save }, async (row) => {
-    const setAside = await gradeSetAside(row, context);
-    rows[gradedRows.indexOf(row)] = {
-      ...row,
-      setAside: setAside.length > 0 ? setAside : undefined,
-    };
-  });
-  return rows;
-}
-
 /**
  * Processes several items at a time. Meanwhile, it regularly calls `save`, and shows a line such as
  * `3 of 40 graded`. A terminal gets that line redrawn, and a log gets a new line each time.
  */
 async function forEachWithProgress<Item>(
   items: readonly Item[],
-  { label, save }: { label: string; save: () => void },
+  save: () => void,
   processItem: (item: Item) => Promise<void>,
 ): Promise<void> {
   const { isTTY } = process.stderr;
   let doneCount = 0;
-  const formatProgress = () => `${doneCount} of ${items.length} ${label}`;
+  const formatProgress = () => `${doneCount} of ${items.length} graded`;
   const showProgress = () =>
     process.stderr.write(isTTY ? `\r${formatProgress()}` : `${formatProgress()}\n`);
   const trySave = () => {
@@ -289,7 +263,7 @@ async function gradeUpload(
     const report = await prepareReportForClass(rawReport, submission, upload);
     results.replaceResult(name, report, runs.folder);
 
-    const notes = listSubmissionReviewNotes(submission, upload, report);
+    const notes = listSubmissionReviewNotes(submission, upload);
     const row = buildGradebookRow(name, seed, report, notes);
     // With `--exec`, the teacher's command decides what runs, so the grader has chosen no tool.
     const toolVersion = commands ? undefined : findToolVersion(submission);
@@ -339,6 +313,9 @@ function findToolVersion({ exercises }: Submission): string | undefined {
 
 function buildRowForError(name: string, seed: number, error: unknown): GradebookRow {
   const reason = error instanceof Error ? error.message : String(error);
+  if (error instanceof DoubtfulChoiceError && error.forTeacher !== undefined) {
+    return buildUngradedRow(name, seed, `${reason} ${error.forTeacher}`);
+  }
   if (error instanceof NotRunError) return buildUngradedRow(name, seed, reason);
   return buildGraderFailureRow(name, seed, reason);
 }

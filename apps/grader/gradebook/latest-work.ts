@@ -9,6 +9,8 @@ import { list } from '../../../lib/trace/format-values.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashContent } from './fingerprints.ts';
+import { restoreUploadName } from '../intake/canvas.ts';
+import { languageOf } from '../intake/choose-program.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 import { listSubmissionContents, unsupportedArchivePattern } from '../intake/contents.ts';
 import { NoWorkError, SubmissionRefusedError, NotRunError } from '../intake/items.ts';
@@ -271,7 +273,7 @@ function mayHaveWork({ points, needsRetry, contentHash, gradingHash }: StoredRow
 const documentExtension = /\.(txt|md|pdf|docx?|odt|rtf|html?|png|jpe?g)$/i;
 
 /** Says why an upload has nothing to grade, or returns undefined. It runs no student code. */
-export async function explainMissingWork(
+async function explainMissingWork(
   { name, originals, folder }: StudentUpload,
   { asked, commands }: GradingSettings,
 ): Promise<string | undefined> {
@@ -285,11 +287,24 @@ export async function explainMissingWork(
         ({ file }) =>
           documentExtension.test(file.name) || unsupportedArchivePattern.test(file.name),
       );
-      return hasNoProgram ? `The submission ${title} does not contain a program.` : undefined;
+      if (hasNoProgram) return `The submission ${title} does not contain a program.`;
+
+      // Without the `raft.py` of `python3 raft.py`, the upload has only helpers.
+      const mainFiles = (commands.build ?? commands.command)
+        .split(' ')
+        .filter((word) => /^[\w.-]+$/.test(word) && languageOf(word) !== undefined);
+      const names = files.flatMap(({ file }) => [file.name, restoreUploadName(file.name)]);
+      const lacksMainFile = mainFiles.length > 0 && !mainFiles.some((each) => names.includes(each));
+      return lacksMainFile
+        ? `The submission ${title} does not contain ${list(mainFiles)}.`
+        : undefined;
     }
 
-    await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
-    return undefined;
+    const scope = { ...asked, allowsUnsandboxed: false };
+    const { possibleHelper } = await openSubmissionInFolder(title, folder, scope);
+    // A file such as `ada.ts` is the work whatever it holds, because it is named after its student.
+    if (possibleHelper === undefined || originals.includes(possibleHelper)) return undefined;
+    return `The submission ${title} has only ${sanitizeLine(possibleHelper)}, which defines no node.`;
   } catch (error) {
     // If the student is not at fault, the upload counts as work, and grading it reports the error.
     const isStudentsFault =

@@ -62,17 +62,11 @@ async function findReasonForNoGrade(
 }
 
 /** Lists the notes on how the work was found, on copied solutions, and on unused files. */
-export function listSubmissionReviewNotes(
-  submission: Submission,
-  upload: StudentUpload,
-  { tests }: Report,
-): string[] {
-  const { points, maxPoints } = computeScore(tests);
+export function listSubmissionReviewNotes(submission: Submission, upload: StudentUpload): string[] {
   const intakeNotes: string[] = [];
   const copyNotes: string[] = [];
-  for (const [assignment, { submitted, notes, backupNote }] of submission.exercises) {
-    // The note that names backup files is dropped at full marks, which a backup can't improve on.
-    intakeNotes.push(...notes.filter((note) => points < maxPoints || note !== backupNote));
+  for (const [assignment, { submitted, notes }] of submission.exercises) {
+    intakeNotes.push(...notes);
     if ('files' in submitted) {
       copyNotes.push(...describeSolutionCopies(chapterOf(assignment), submitted));
     }

@@ -37,26 +37,6 @@ export interface GradebookRow {
   /** Set if a test hit a time limit, so that another attempt may give other points. */
   readonly wasTooSlow?: true;
   readonly hasGraderFailed?: true;
-  /**
-   * The results of the student's other versions. Only the terminal shows them; no file that is
-   * passed on mentions them.
-   */
-  readonly setAside?: readonly SetAsideResult[] | undefined;
-}
-
-/** The result of a version of a student's work that doesn't count (see set-aside.ts). */
-export interface SetAsideResult {
-  /** A hash of everything that the version's points depend on. */
-  readonly key: string;
-  /** Tells the teacher where to find the version. */
-  readonly label: string;
-  /** What was compared: usually a chapter, or the capstone. */
-  readonly part: string;
-  /** What the work that counts earns in that part. */
-  readonly countedPoints: number;
-  /** Missing if the version was not graded. Then `whyNotTried` gives the reason. */
-  readonly points?: number;
-  readonly whyNotTried?: string;
 }
 
 /** A row, together with its student and the names of the files that they submitted. */

@@ -4,6 +4,8 @@
 // `lab_1_4001_90001_a.ts` is from user 4001 in the group `lab_1`, or from user 1 called `lab`.
 // Each way to split a file name is a "reading". The rest of the class helps to choose among them.
 
+import type { IntakeFile, IntakeFolder } from './items.ts';
+import { byLatestUpload } from './items.ts';
 import type { UploadOrigin } from './origin.ts';
 
 interface Reading {
@@ -69,6 +71,46 @@ export function parseSingleStudentAttachments(
   const origins = [...parseCanvasOrigins(names)];
   if (countDistinct(origins, ([, { student }]) => student?.id) > 1) return new Map();
   return new Map(origins.map(([name, { student }]) => [name, Number(student?.attachment ?? 0)]));
+}
+
+/** Canvas marks a name that the student has used before with a number or a UUID. */
+const repeatMarkPattern = /^([^.]+?)-(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+)(?=\.|$)/;
+
+const withoutRepeatMark = (name: string) => name.replace(repeatMarkPattern, '$1');
+
+const withoutStudentPrefix = (name: string) => listReadings(name)[0]?.studentFileName ?? name;
+
+/**
+ * Returns the name that an upload had on the student's computer. The mark stands before the first
+ * dot, so this is `raft.types.ts` for `raft-1.types.ts` or `doe_12_34_raft-1.types.ts`.
+ */
+export const restoreUploadName = (name: string): string =>
+  withoutRepeatMark(withoutStudentPrefix(name));
+
+/**
+ * Maps each name that a student's code may use to the file in this folder that it means, which is
+ * the latest upload of that name. A file also keeps its own name, because we can't tell whether
+ * Canvas or the student chose `part-1.py`.
+ */
+export function mapNamesToUploads(folder: IntakeFolder | undefined): Map<string, IntakeFile> {
+  const items = folder?.items() ?? [];
+  const attachmentByName = parseSingleStudentAttachments(items.map(({ name }) => name));
+  const files = items
+    .filter((item) => item.kind === 'file')
+    .map((file) => ({
+      ...file,
+      attachment: file.attachment ?? attachmentByName.get(file.name) ?? 0,
+    }));
+
+  const ownNameOf = ({ name }: IntakeFile) =>
+    attachmentByName.has(name) ? withoutStudentPrefix(name) : name;
+  const ownNames = files.map((file) => [ownNameOf(file), file] as const);
+  const restoredNames = ownNames.map(([name, file]) => [withoutRepeatMark(name), file] as const);
+
+  // The last entry for a name wins: the later upload, or else the file that has that very name.
+  return new Map(
+    [...restoredNames, ...ownNames].sort(([, one], [, other]) => byLatestUpload(other, one)),
+  );
 }
 
 export const isFromCanvas = (file: string): boolean => listReadings(file).length > 0;

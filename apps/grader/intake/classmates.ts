@@ -4,7 +4,8 @@
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
-import { isCalledExercise, maxCandidateFiles, findChapterInPath } from './choose-exercise.ts';
+import { isCalledExercise, findChapterInPath } from './choose-exercise.ts';
+import { maxCandidateFiles } from './choose-file.ts';
 import type { StudentUpload } from './class-download.ts';
 import { listStudentUploads } from './class-download.ts';
 import type { LocatedFile } from './contents.ts';
@@ -140,7 +141,7 @@ function isGenericName(name: string): boolean {
 
 /** For an import of `./lib/util.ts`, the list includes `lib` and `util`. */
 async function readImportedStems({ file }: LocatedFile): Promise<string[]> {
-  const text = (await peekAtSubmittedFile(file)) ?? '';
+  const { text } = await peekAtSubmittedFile(file);
   return listImportedPaths(text)
     .filter((path) => path.startsWith('.'))
     .flatMap((path) => path.split('/').map(stemOf));
@@ -171,9 +172,7 @@ async function mayHoldWork(
   for (const found of sources.slice(0, maxCandidateFiles)) {
     if (isCalledExercise(found) || isCalledRaft(found)) return true;
 
-    const text = await peekAtSubmittedFile(found.file);
-    if (text === undefined) return true;
-
+    const { text } = await peekAtSubmittedFile(found.file);
     const language = languageOf(found.file.name) ?? 'TypeScript';
     const looksLikeWork = language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language];
     if (looksLikeWork(text)) return true;

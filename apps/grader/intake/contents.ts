@@ -1,6 +1,7 @@
 // Flattens one student's submission into a list of files, including the files in its archives.
 // A submission is untrusted, and may be a zip bomb, so everything is counted against limits.
 
+import { createSideFolderMatcher } from '../../../lib/student-code/side-folders.ts';
 import { parseSingleStudentAttachments } from './canvas.ts';
 import type { IntakeFile, IntakeFolder, IntakeItem } from './items.ts';
 import { isJunkFile, isTar, isSupportedArchive, SubmissionRefusedError } from './items.ts';
@@ -58,12 +59,31 @@ export async function listSubmissionContents(
     archiveDepth: 0,
     attachment: 0,
   });
-  return { files: walker.files, problems: walker.problems };
+
+  // An archive that came with our repository can't hold the student's work.
+  const isInOurFolder = createOurFolderMatcher(walker.files);
+  const problems = walker.problems.filter(({ path }) => !isInOurFolder(path));
+  return { files: walker.files, problems: problems.map(({ message }) => message) };
+}
+
+/** Whether the student has handed in a clone of our repository, which has a chapters.ts. */
+export const isClone = (files: readonly LocatedFile[]): boolean =>
+  files.some(({ file }) => file.name === 'chapters.ts');
+
+/** Returns a test for the paths in a clone that only we write to, such as lib/stepper/. */
+export function createOurFolderMatcher(
+  files: readonly LocatedFile[],
+): (path: LocatedFile['path']) => boolean {
+  if (!isClone(files)) return () => false;
+  return createSideFolderMatcher(
+    files.map(({ path }) => path),
+    /^(apps|compat|dist|docs|lib|starters|teaching|test|tools|traces)$/,
+  );
 }
 
 class SubmissionWalker {
   readonly files: LocatedFile[] = [];
-  readonly problems: string[] = [];
+  readonly problems: { path: LocatedFile['path']; message: string }[] = [];
   private readonly used = { zipBytes: 0, unpackedBytes: 0, files: 0 };
 
   async visit(item: IntakeItem, location: ItemLocation): Promise<void> {
@@ -78,7 +98,8 @@ class SubmissionWalker {
     }
 
     if (item.kind === 'link') {
-      this.problems.push(`${location.path.join('/')} is a link, not a file.`);
+      const { path } = location;
+      this.problems.push({ path, message: `${path.join('/')} is a link, not a file.` });
     } else if (item.kind === 'folder') {
       await this.visitFolder(item, location);
     } else {
@@ -110,16 +131,17 @@ class SubmissionWalker {
     const attachment = location.attachment || (file.attachment ?? 0);
 
     if (isSupportedArchive(file)) {
-      const folder = await this.openArchive(file, archiveDepth);
+      const folder = await this.openArchive(file, location);
       const inArchive = { ...location, archiveDepth: archiveDepth + 1, attachment };
       if (folder) await this.visitFolder(folder, inArchive);
       return;
     }
 
     if (unsupportedArchivePattern.test(file.name)) {
-      this.problems.push(
-        `The archive ${path.join('/')} cannot be opened, because the grader doesn't support its format. Archives must be zip or tar.gz files. Replace the archive with a zip file of the same contents. Keep the name, but use the extension .zip.`,
-      );
+      this.problems.push({
+        path,
+        message: `The archive ${path.join('/')} cannot be opened, because the grader doesn't support its format. Archives must be zip or tar.gz files. Replace the archive with a zip file of the same contents. Keep the name, but use the extension .zip.`,
+      });
     }
     if (archiveDepth > 0) this.used.unpackedBytes += file.bytes;
     if (this.used.unpackedBytes > submissionLimits.unpackedBytes) {
@@ -131,7 +153,10 @@ class SubmissionWalker {
   }
 
   /** If the archive can't be opened, this records the problem, and returns undefined. */
-  private async openArchive(archive: IntakeFile, depth: number): Promise<IntakeFolder | undefined> {
+  private async openArchive(
+    archive: IntakeFile,
+    { path, archiveDepth: depth }: ItemLocation,
+  ): Promise<IntakeFolder | undefined> {
     if (depth === submissionLimits.zipDepth) {
       throw limitError(`its zip files are nested more than ${depth} levels deep`);
     }
@@ -152,7 +177,10 @@ class SubmissionWalker {
       return (await unzip(archive.name, bytes, submissionLimits.files)).folder;
     } catch (error) {
       if (!(error instanceof SubmissionRefusedError)) throw error;
-      this.problems.push(`${error.message} Resubmit the work as a new zip file.`);
+      this.problems.push({
+        path,
+        message: `${error.message} Resubmit the work as a new zip file.`,
+      });
       return undefined;
     }
   }

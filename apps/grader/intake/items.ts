@@ -3,7 +3,7 @@
 // 1. items.ts shows files on disk and in archives (zip.ts, tar.ts) as one tree of "items".
 // 2. class-download.ts splits a class into students, with platforms.ts, canvas.ts, and origin.ts.
 // 3. contents.ts lists the files of one student, and sources.ts reads them.
-// 4. choose-exercise.ts and choose-program.ts choose the file to grade.
+// 4. choose-exercise.ts and choose-program.ts find the candidates, and choose-file.ts chooses.
 // 5. imports.ts and go-companion-files.ts add the files that it needs.
 // 6. project.ts and classmates.ts notice a project given as a class, and the reverse.
 //
@@ -56,6 +56,17 @@ export class NoWorkError extends SubmissionRefusedError {}
  * any format would show a result as 0 points.
  */
 export class NotRunError extends SubmissionRefusedError {}
+
+/** It is unclear which file is the work, so any grade might be wrong. */
+export class DoubtfulChoiceError extends NotRunError {
+  /** What the files earn. A student must not see it. */
+  readonly forTeacher: string | undefined;
+
+  constructor(message: string, forTeacher?: string) {
+    super(message);
+    this.forTeacher = forTeacher;
+  }
+}
 
 export const createVirtualFolder = (name: string, items: readonly IntakeItem[]): IntakeFolder => ({
   kind: 'folder',

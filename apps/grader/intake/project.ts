@@ -89,8 +89,6 @@ async function hasNode(file: IntakeFile): Promise<boolean> {
   const language = languageOf(file.name);
   if (!language) return false;
 
-  const text = await peekAtSubmittedFile(file);
-  // A file that can't be decoded may be someone's work, and so needs a row.
-  if (text === undefined) return true;
+  const { text } = await peekAtSubmittedFile(file);
   return language === 'TypeScript' ? looksLikeNode(text) : looksLikeProgram[language](text);
 }

@@ -81,14 +81,15 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
 }
 
 /**
- * Reads a file's code to tell whose work it is, where one student's file must not stop the whole
- * class. Returns undefined if it can't be decoded.
+ * Reads a file's code only to tell what kind of file it is, so an unrelated file must not stop the
+ * grading. UTF-16 without a byte order mark is close enough to ASCII once its zero bytes are gone.
  */
-export async function peekAtSubmittedFile(file: IntakeFile): Promise<string | undefined> {
+export async function peekAtSubmittedFile(file: IntakeFile): Promise<SubmissionFile> {
   try {
-    return (await readSubmittedFile(file, file.name)).text;
+    return await readSubmittedFile(file, file.name);
   } catch (error) {
-    if (error instanceof NotRunError) return undefined;
-    throw error;
+    if (!(error instanceof NotRunError)) throw error;
+    const text = (await file.read()).toString('latin1').replaceAll('\0', '');
+    return { name: file.name, text, problem: error.message };
   }
 }

@@ -23,15 +23,16 @@ import {
   pythonCommandNames,
   readToolVersion,
 } from './toolchains.ts';
-import { parseSingleStudentAttachments } from '../intake/canvas.ts';
-import { maxCandidateFiles } from '../intake/choose-exercise.ts';
+import { mapNamesToUploads, parseSingleStudentAttachments } from '../intake/canvas.ts';
+import { maxCandidateFiles } from '../intake/choose-file.ts';
 import type { LocatedFile } from '../intake/contents.ts';
 import type { GoSource } from '../intake/go-companion-files.ts';
 import { selectGoCompanionFiles } from '../intake/go-companion-files.ts';
 import type { IntakeFile, IntakeFolder } from '../intake/items.ts';
 import { SubmissionRefusedError, NotRunError } from '../intake/items.ts';
 import { languageOf } from '../intake/choose-program.ts';
-import { readSubmittedFile, decodeSubmittedText } from '../intake/sources.ts';
+import { decodeSubmittedText, peekAtSubmittedFile } from '../intake/sources.ts';
+import { isUtf16, mayImportPythonFile } from './program-sources.ts';
 
 /**
  * The limits for each process of a Raft node. A node needs about 10 MB, and all its answers in
@@ -251,7 +252,8 @@ async function findGoCompanions(found: LocatedFile): Promise<IntakeFile[]> {
   // one. Otherwise, we assume that it was uploaded together with the program.
   const attachmentByName = parseSingleStudentAttachments(goFiles.map(({ name }) => name));
   const read = async (file: IntakeFile) => ({
-    ...(await readSubmittedFile(file, nameOnDisk(file))),
+    name: nameOnDisk(file),
+    text: (await peekAtSubmittedFile(file)).text,
     attachment: file.attachment ?? attachmentByName.get(file.name) ?? found.file.attachment,
     file,
   });
@@ -273,6 +275,7 @@ async function readSources(
   const sources = new Map<string, Buffer>();
   let totalBytes = 0;
   let codeSoFar = '';
+  const undecodable = new Map<string, NotRunError>();
 
   async function addFile(path: string, file: IntakeFile): Promise<void> {
     totalBytes += file.bytes;
@@ -283,25 +286,28 @@ async function readSources(
     }
 
     const content = await file.read();
-    const text = decodeSubmittedText(content, path);
-    const code = stripMarkdownFence(text) ?? text;
-    // A file without a Markdown fence keeps its bytes, because Python lets it declare its encoding.
-    sources.set(path, code === text ? content : Buffer.from(code));
-    codeSoFar += text;
+    try {
+      const bytes = toRunnableBytes(content, path);
+      sources.set(path, bytes);
+      codeSoFar += `${bytes.toString()}\n`;
+    } catch (error) {
+      if (!(error instanceof NotRunError)) throw error;
+      undecodable.set(path, error);
+    }
   }
 
   async function addFolder(folder: IntakeFolder | undefined, prefix: string): Promise<void> {
-    const items = (folder?.items() ?? []).filter(({ name }) => /^\w[\w.-]*$/.test(name));
-    for (const item of items) {
-      const isWanted = languageOf(item.name) === language || item.name === 'go.mod';
-      if (item.kind === 'file' && isWanted && !sources.has(prefix + item.name)) {
-        await addFile(prefix + item.name, item);
-      }
+    const hasPlainName = (name: string) => /^\w[\w.-]*$/.test(name);
+    for (const [name, file] of mapNamesToUploads(folder)) {
+      const isWanted = hasPlainName(name) && (languageOf(name) === language || name === 'go.mod');
+      // Go code never names a file, and Go would compile a file once under each of its names.
+      if (languageOf(name) === 'Go' && name !== file.name) continue;
+      if (isWanted && !sources.has(prefix + name)) await addFile(prefix + name, file);
     }
 
     // The files come first, because their code decides which subfolders may be imported.
-    for (const item of items) {
-      if (item.kind === 'folder' && codeSoFar.includes(item.name)) {
+    for (const item of folder?.items() ?? []) {
+      if (item.kind === 'folder' && hasPlainName(item.name) && codeSoFar.includes(item.name)) {
         await addFolder(item, `${prefix}${item.name}/`);
       }
     }
@@ -309,5 +315,21 @@ async function readSources(
 
   for (const file of [found.file, ...companions]) await addFile(nameOnDisk(file), file);
   await addFolder(found.enclosingFolders.at(-1), '');
+
+  // A file that can't be decoded stops the grading only if the program may need it.
+  const mainPaths = [found.file, ...companions].map(nameOnDisk);
+  for (const [path, error] of undecodable) {
+    const mayBeNeeded =
+      language === 'Go' ? path.includes('/') : mayImportPythonFile(codeSoFar, path);
+    if (mayBeNeeded || mainPaths.includes(path)) throw error;
+  }
   return sources;
+}
+
+/** Python and Go read neither UTF-16 nor Markdown. Throws NotRunError if we can't, either. */
+function toRunnableBytes(content: Buffer, path: string): Buffer {
+  const text = decodeSubmittedText(content, path);
+  const code = stripMarkdownFence(text) ?? text;
+  // Any other file keeps its bytes, because Python lets it declare its encoding.
+  return code === text && !isUtf16(content) ? content : Buffer.from(code);
 }

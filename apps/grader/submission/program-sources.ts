@@ -2,8 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Dirent } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join, parse, relative } from 'node:path';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { NotRunError } from '../intake/items.ts';
 import { decodeSubmittedText } from '../intake/sources.ts';
 
 const isSource = ({ name }: Dirent) => /\.(py|go)$/.test(name);
@@ -26,16 +28,41 @@ export function listProgramFolders(folder: string, codeAbove = ''): string[] {
   return sources.length > 0 ? [folder, ...subfolders] : subfolders;
 }
 
+/** Whether the bytes begin with the byte order mark of UTF-16. */
+export const isUtf16 = ([first, second]: Uint8Array): boolean =>
+  (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
+
+/** Code can import `a/log.py` only if it has the word `log`. Python itself loads `__init__.py`. */
+export function mayImportPythonFile(code: string, path: string): boolean {
+  const { name } = parse(path);
+  return name.startsWith('__') || code.split(/[^\p{L}\p{N}_]+/u).includes(name);
+}
+
 /**
- * Throws NotRunError if a source file can't be decoded. Python and Go would report a syntax error
- * instead, which costs all points.
+ * Throws NotRunError if the program that `command` starts may need a source file in UTF-16. Python
+ * and Go would report a syntax error instead, which costs all points. We can't convert the file,
+ * because the program runs in the user's own folder.
  */
-export function assertSourcesDecodable(programFolder: string): void {
-  for (const folder of listProgramFolders(programFolder)) {
-    const sources = readEntries(folder).filter((entry) => entry.isFile() && isSource(entry));
-    for (const { name } of sources) {
-      const path = join(folder, name);
-      decodeSubmittedText(readBytes(path), relative(programFolder, path));
+export function assertSourcesDecodable(programFolder: string, command: string): void {
+  const paths = listProgramFolders(programFolder).flatMap((folder) =>
+    readEntries(folder)
+      .filter((entry) => entry.isFile() && isSource(entry))
+      .map(({ name }) => join(folder, name)),
+  );
+  const code = paths.map((path) => readSavedTextOrEmpty(path)).join('\n');
+  const startsPython = /\.py\b/.test(command);
+
+  for (const path of paths) {
+    const isImported = path.endsWith('.py') && mayImportPythonFile(code, path);
+    if (startsPython && !isImported && !command.includes(parse(path).base)) continue;
+
+    const name = relative(programFolder, path);
+    const bytes = readBytes(path);
+    decodeSubmittedText(bytes, name);
+    if (isUtf16(bytes)) {
+      throw new NotRunError(
+        `The file ${sanitizeLine(name)} is in UTF-16, which Python and Go cannot read, so the program was not run. Save the file as UTF-8.`,
+      );
     }
   }
 }

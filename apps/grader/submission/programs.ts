@@ -12,6 +12,7 @@ import {
 } from '../../../lib/grader/child-process/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isCommandInstalled, readToolVersion } from './toolchains.ts';
+import { restoreUploadName } from '../intake/canvas.ts';
 import type { LocatedFile } from '../intake/contents.ts';
 import { listSubmissionContents, submissionLimits } from '../intake/contents.ts';
 import type { IntakeFolder } from '../intake/items.ts';
@@ -24,6 +25,7 @@ import {
   NoWorkError,
   SubmissionRefusedError,
 } from '../intake/items.ts';
+import { peekAtSubmittedFile } from '../intake/sources.ts';
 import type { GradingScope, Submission } from './submissions.ts';
 import { formatSubmissionPath } from './submissions.ts';
 
@@ -127,7 +129,8 @@ export async function openProgramInFolder(
     return buildSubmission(title, folder.path, scope, commands);
   }
 
-  await unpackFiles(await listFilesToUnpack(folder), scratch);
+  const files = await restoreUploadNames(await listFilesToUnpack(folder), commands);
+  await unpackFiles(files, scratch);
   return buildSubmission(title, scratch, scope, commands);
 }
 
@@ -148,6 +151,27 @@ async function listFilesToUnpack(folder: IntakeFolder): Promise<LocatedFile[]> {
 
   // The course platform Blackboard puts a receipt beside the student's zip file.
   return files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
+}
+
+/**
+ * Turns Canvas's `raft-1.py` back into `raft.py`. A file can't have both names here, because a
+ * build may compile all files. So it keeps a name that a command or another upload mentions.
+ */
+async function restoreUploadNames(
+  files: readonly LocatedFile[],
+  { command, build = '' }: ProgramCommands,
+): Promise<LocatedFile[]> {
+  const uploads = files.filter(({ file, path }) => path.length === 1 && file.attachment);
+  const texts = [command, build];
+  for (const { file } of uploads) texts.push((await peekAtSubmittedFile(file)).text);
+
+  return files.map((found) => {
+    if (!uploads.includes(found)) return found;
+
+    const [stem = ''] = found.file.name.split('.');
+    const isMentioned = texts.some((text) => text.includes(stem));
+    return isMentioned ? found : { ...found, path: [restoreUploadName(found.file.name)] };
+  });
 }
 
 /** Writes the files without the folders that they all share, so that the commands find them. */
@@ -190,7 +214,7 @@ function buildSubmission(
   { chapters }: GradingScope,
   commands: ProgramCommands,
 ): Submission {
-  assertSourcesDecodable(folder);
+  assertSourcesDecodable(folder, commands.command);
 
   const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };
   return { title, chapters, exercises: new Map(chapters.map((chapter) => [chapter, exercise])) };

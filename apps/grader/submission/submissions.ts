@@ -6,7 +6,8 @@
 //    other languages.
 // 4. build-on-own-exercises.ts, suite-submission.ts, and reference-solution.ts build special
 //    cases.
-// 5. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
+// 5. rivals.ts withholds a grade if another file of the submission earns more.
+// 6. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
 //
 // A Submission has a program for each "assignment" that is graded. An assignment is a chapter with
 // its exercise, or a stand-alone task: a stage of the capstone, or a set of `--features`. Such a
@@ -26,7 +27,9 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { confineProgram } from './process-limits.ts';
-import type { ChosenFile } from '../intake/choose-exercise.ts';
+import type { Rival } from './rivals.ts';
+import type { ChosenFile } from '../intake/choose-file.ts';
+import { assertNotTied } from '../intake/choose-file.ts';
 import {
   chooseExerciseFile,
   isCalledExercise,
@@ -34,6 +37,7 @@ import {
 } from '../intake/choose-exercise.ts';
 import type { SubmissionContents, LocatedFile } from '../intake/contents.ts';
 import { listSubmissionContents } from '../intake/contents.ts';
+import type { HelperCopy } from '../intake/imports.ts';
 import { collectExerciseWithImports } from '../intake/imports.ts';
 import type { IntakeFile, IntakeFolder } from '../intake/items.ts';
 import {
@@ -50,14 +54,12 @@ import {
   languageOf,
   chooseFullRaftFile,
 } from '../intake/choose-program.ts';
-import { isScriptFileName, readSubmittedFile } from '../intake/sources.ts';
+import { isScriptFileName, peekAtSubmittedFile } from '../intake/sources.ts';
 
 export interface FoundProgram {
   readonly submitted: SubmittedProgram | ExternalProgram;
   /** What the student and the instructor should know about how it was found. */
   readonly notes: readonly string[];
-  /** The note about rival files, if they are all backups, which can't improve on full marks. */
-  readonly backupNote?: string | undefined;
 }
 
 /** The work of one student. */
@@ -68,6 +70,10 @@ export interface Submission {
   readonly chapters: readonly Assignment[];
   /** The program for each of these assignments, where there is one. */
   readonly exercises: ReadonlyMap<Assignment, FoundProgram>;
+  /** The other versions of the work in the submission. */
+  readonly rivals?: readonly Rival[];
+  /** The name of the graded file, if nothing shows it to be more than a helper. */
+  readonly possibleHelper?: string;
   /** Why there is no exercise at all. */
   readonly problem?: string;
   /**
@@ -171,13 +177,8 @@ async function openSourceFile(
 
   if (scope.isCapstone || (isPythonOrGo && asksForFullRaft(scope))) {
     const found = { file, enclosingFolders: openIfFolder(folder), path: [file.name] };
-    return buildFullRaftSubmission(
-      title,
-      { found },
-      { files: [], problems: [] },
-      scope,
-      formatPath,
-    );
+    const contents = { files: [], problems: [] };
+    return buildFromFile(found, { title, contents, scope, formatPath });
   }
   if (isPythonOrGo) {
     throw new SubmissionRefusedError(
@@ -202,8 +203,12 @@ async function openSourceFile(
   const projectFolders = hasExerciseName(file) ? listProjectFoldersAround(folder) : [];
   const enclosingFolders = [...projectFolders, ...openIfFolder(folder)];
   const found = { file, enclosingFolders, path: [file.name] };
-  const exercise = await collectExerciseWithImports(importsAs, found, [], formatPath);
-  return { title, chapters: [assignment], exercises: new Map([[assignment, exercise]]) };
+  const { submitted, notes } = await collectExerciseWithImports(importsAs, found, [], formatPath);
+  return {
+    title,
+    chapters: [assignment],
+    exercises: new Map([[assignment, { submitted, notes }]]),
+  };
 }
 
 const findChapterAtPath = (path: string) => findChapterInPath(resolve(path).split(/[\\/]/));
@@ -252,53 +257,68 @@ export async function buildSubmissionFromContents(
   formatPath: PathFormatter,
 ): Promise<Submission> {
   const { files } = contents;
+  const source = { title, contents, scope, formatPath };
   const fullRaft = asksForFullRaft(scope)
     ? await chooseFullRaftOverExercise(files, scope)
     : undefined;
-  if (fullRaft) {
-    await scope.checkChoice?.(fullRaft, files);
-    return buildFullRaftSubmission(title, fullRaft, contents, scope, formatPath);
-  }
+  if (fullRaft) return buildFromChoice(fullRaft, source);
   if (scope.isCapstone) throw createRefusal(describeMissingCapstone(title, contents), contents);
 
   const assignments = listGradedAssignments(scope);
   const isOnlyChapter = assignments.length === 1;
-  const exercises = new Map<Assignment, FoundProgram>();
+  const parts: Submission[] = [];
   for (const assignment of assignments) {
-    const chapter =
-      assignment.standsIn && scope.importsAs ? scope.importsAs : chapterOf(assignment);
+    const chapter = chapterForImports(assignment, scope);
     const choice = await chooseExerciseFile(chapter, files, isOnlyChapter);
     if (!choice) continue;
-    await scope.checkChoice?.(choice, files);
 
-    const { submitted, notes } = await collectExerciseWithImports(
-      chapter,
-      choice.found,
-      files,
-      formatPath,
-    );
-    exercises.set(assignment, {
-      submitted,
-      notes: [...listIntakeNotes(choice, contents), ...notes],
-      backupNote: choice.hasOnlyBackups ? choice.note : undefined,
-    });
+    const chapterScope = { ...scope, chapters: [assignment] };
+    const part = await buildFromChoice(choice, { ...source, scope: chapterScope });
+    if (choice.mayBeHelper) return { ...part, possibleHelper: choice.found.file.name };
+    parts.push(part);
   }
 
-  if (exercises.size === 0) {
+  if (parts.length === 0) {
     throw createRefusal(describeMissingExercise(title, contents, assignments), contents);
   }
-  return { title, chapters: assignments, exercises };
+  return {
+    title,
+    chapters: assignments,
+    exercises: new Map(parts.flatMap(({ exercises }) => [...exercises])),
+    rivals: parts.flatMap(({ rivals = [] }) => rivals),
+  };
+}
+
+const chapterForImports = (assignment: Assignment, { importsAs }: GradingScope): Chapter =>
+  assignment.standsIn && importsAs ? importsAs : chapterOf(assignment);
+
+/** All that it takes to build a submission, once a file is chosen. */
+interface SubmissionSource {
+  readonly title: string;
+  readonly contents: SubmissionContents;
+  readonly scope: GradingScope;
+  readonly formatPath: PathFormatter;
+}
+
+/** Throws DoubtfulChoiceError if files are tied. */
+async function buildFromChoice(choice: ChosenFile, source: SubmissionSource): Promise<Submission> {
+  const { scope, contents } = source;
+  await scope.checkChoice?.(choice, contents.files);
+  assertNotTied(choice);
+
+  const submission = await buildFromFile(choice.found, source);
+  const rivals = choice.rivals.map((found) => ({
+    found,
+    counted: choice.found,
+    assignments: scope.chapters,
+    open: () => buildFromFile(found, source),
+  }));
+  return { ...submission, rivals: [...rivals, ...(submission.rivals ?? [])] };
 }
 
 /** We only claim that there is no work if we could look into everything. */
 const createRefusal = (message: string, { problems }: SubmissionContents) =>
   problems.length === 0 ? new NoWorkError(message) : new SubmissionRefusedError(message);
-
-/** Lists the reasons to doubt that the right file was chosen. */
-function listIntakeNotes({ note }: ChosenFile, { problems }: SubmissionContents): string[] {
-  const firstProblems = problems.slice(0, maxListed);
-  return note === undefined ? firstProblems : [note, ...firstProblems];
-}
 
 /**
  * `--features` can grade either a full Raft or an exercise, and a submission may have both. This
@@ -314,12 +334,14 @@ async function chooseFullRaftOverExercise(
   const exercise = await chooseExerciseFile(chapterOf(assignment), files, isOnlyChapter);
   if (!exercise) return chooseFullRaftFile(files);
 
-  const { text } = await readSubmittedFile(exercise.found.file, '');
+  const { text } = await peekAtSubmittedFile(exercise.found.file);
   const isUnfinished = countTodos(text) > 0;
-  // A finished exercise could also be meant, so the note about a chosen full Raft mentions it.
+  const program = await chooseFullRaftFile(files);
+  if (!program) return undefined;
+
+  // A finished exercise could also be meant.
   const isRival = isCalledExercise(exercise.found) && !isUnfinished;
-  const fullRaft = await chooseFullRaftFile(files, isRival ? [exercise.found] : []);
-  if (!fullRaft) return undefined;
+  const fullRaft = isRival ? { ...program, rivals: [...program.rivals, exercise.found] } : program;
   if (isCalledRaft(fullRaft.found)) return fullRaft;
 
   // Under any other name, only Python or Go wins, and only if the exercise isn't done.
@@ -331,29 +353,38 @@ async function chooseFullRaftOverExercise(
  * Uses one program for all assignments, and gives the notes only to the first, so that they appear
  * once. Throws NotRunError if the program must not run, or can't.
  */
-async function buildFullRaftSubmission(
-  title: string,
-  choice: ChosenFile,
-  contents: SubmissionContents,
-  { chapters: stages, allowsUnsandboxed }: GradingScope,
-  formatPath: PathFormatter,
+async function buildFromFile(
+  found: LocatedFile,
+  source: SubmissionSource,
+  swapped?: HelperCopy,
 ): Promise<Submission> {
-  const { found } = choice;
-  const intakeNotes = listIntakeNotes(choice, contents);
+  const { title, contents, scope, formatPath } = source;
+  const { chapters: stages, allowsUnsandboxed } = scope;
+  const intakeNotes = contents.problems.slice(0, maxListed);
   const exercises = new Map<Assignment, FoundProgram>();
 
   if (isScriptFileName(found.file.name)) {
+    let copies: readonly HelperCopy[] = [];
     for (const stage of stages) {
-      const { submitted, notes } = await collectExerciseWithImports(
-        chapterOf(stage),
+      const { submitted, notes, helperCopies } = await collectExerciseWithImports(
+        chapterForImports(stage, scope),
         found,
         contents.files,
         formatPath,
+        swapped,
       );
       const isFirst = exercises.size === 0;
       exercises.set(stage, { submitted, notes: isFirst ? [...intakeNotes, ...notes] : [] });
+      if (isFirst) copies = helperCopies;
     }
-    return { title, chapters: stages, exercises };
+
+    const rivals = copies.map((each) => ({
+      found: each.copy,
+      counted: each.used,
+      assignments: stages,
+      open: () => buildFromFile(found, source, each),
+    }));
+    return { title, chapters: stages, exercises, rivals };
   }
 
   const name = sanitizeLine(formatPath(found.path));

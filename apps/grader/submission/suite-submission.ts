@@ -1,12 +1,12 @@
-// Finds the one program that a course's test suite runs against. A grade can warn that the choice
-// of a file was doubtful, but a suite can only pass or fail. So if a path holds several students,
+// Finds the one program that a course's test suite runs against. If a path holds several students,
 // or equally good files, we refuse, and list a command to test each of them.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import type { ChosenFile } from '../intake/choose-exercise.ts';
+import type { ChosenFile } from '../intake/choose-file.ts';
+import { formatFileList } from '../intake/choose-file.ts';
 import { listStudentUploads } from '../intake/class-download.ts';
 import { findClassmatePaths, pathSegmentOfUpload } from '../intake/classmates.ts';
 import type { LocatedFile } from '../intake/contents.ts';
@@ -56,10 +56,7 @@ export async function openTestedSubmission(
     throw new UsageError(lines.join('\n  '));
   }
 
-  async function checkChoice(
-    { found, note, tied = [] }: ChosenFile,
-    files: readonly LocatedFile[],
-  ) {
+  async function checkChoice({ found, rivals, tied }: ChosenFile, files: readonly LocatedFile[]) {
     const studentPaths = await findClassmatePaths(found, files, scope.chapters);
     if (studentPaths.length > 0) refuse(`${studentPaths.length} submissions`, studentPaths);
 
@@ -71,7 +68,9 @@ export async function openTestedSubmission(
 
     title = join(title, ...relativeToTarget(found.path));
     chosenPath = join(path, ...relativeToTarget(found.path));
-    rivalsNote = note;
+    if (rivals.length > 0) {
+      rivalsNote = `Other versions of the work were not tested: ${formatFileList(rivals)}.`;
+    }
   }
 
   const checkedScope = { ...scope, checkChoice };

@@ -62,7 +62,7 @@ test('an exercise or its helper in UTF-16 without a mark gets no result', (t) =>
 });
 
 test('a capstone in UTF-16 without a mark gets no result, in any language', { skip }, (t) => {
-  const command = 'grade capstone . --out result.json';
+  const command = 'grade capstone . --allow-unsandboxed --out result.json';
 
   assertRefused(t, { 'raft.ts': unmarked(solution) }, command);
   assertRefused(t, { 'raft.py': unmarked(python) }, command);
@@ -109,7 +109,6 @@ test('in a class, work in UTF-16 without a mark is left ungraded, and the rest i
       // The blank copy must not be graded in place of the work.
       'class/cy/exercise.ts': readPackageFile(`chapters/${exercise}`),
       'class/cy/exercise (1).ts': unmarked(solution).swap16(),
-      // The grader reads this draft only when it looks for a version with more points.
       'class/di/exercise.ts': readPackageFile(`chapters/${exercise}`),
       'class/di/draft.ts': unmarked(solution),
       'class/zoe.ts': solution,
@@ -117,8 +116,7 @@ test('in a class, work in UTF-16 without a mark is left ungraded, and the rest i
     '--chapter 1',
   );
 
-  for (const name of ['ada', 'bo', 'cy']) t.match(rows[name], ungradedRow, name);
-  t.match(rows.di, /^"di","?\d/);
+  for (const name of ['ada', 'bo', 'cy', 'di']) t.match(rows[name], ungradedRow, name);
   t.match(rows.zoe, /^"zoe","?[1-9]/);
   t.end();
 });

@@ -1,6 +1,6 @@
 // After the table of points, `grade --all` prints "Please check", a list for the instructor. A
 // submission is "listed" there if it doesn't load, is for another chapter, copies our solution, or
-// leaves doubt about whose work or which file counts. Being listed doesn't change its points.
+// leaves doubt about whose work it is. Being listed doesn't change its points.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -80,22 +80,6 @@ test('a copy of our solution is listed, but an unfinished exercise is not', asyn
   t.match(toCheck, /ada: The file ada\.ts is a copy/);
   t.doesNotMatch(toCheck, /bob/);
   t.doesNotMatch(read('ada.txt') + read('ada.html'), /is a copy/, 'the student is not told');
-});
-
-test('a backup beside the exercise is listed only if its student lacks points', async (t) => {
-  const solved = solutionText(chapterNamed('01-roles'));
-  const blank = readPackageFile('chapters/01-roles/exercise.ts');
-
-  const { toCheck } = await gradeClass('1', {
-    'ada/exercise.ts': solved,
-    'ada/exercise-old.ts': blank,
-    'bob/exercise.ts': blank,
-    'bob/exercise-old.ts': `${blank}// old`,
-  });
-
-  // "bob: More than one file could be the exercise. …"
-  const listedStudents = toCheck.match(/\w+(?=: (?:More than one file could be|It is unclear))/g);
-  t.same(listedStudents, ['bob']);
 });
 
 test('a file that is named like a student from Canvas is listed, and gets its own row', async (t) => {

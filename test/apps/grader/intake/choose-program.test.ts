@@ -124,17 +124,12 @@ longTest('the program that is begun is found, for the capstone and by features',
   }
 });
 
-test('of two programs that are begun, the longer is chosen, and the other is named', async (t) => {
-  const barelyBegunPython = blankStarters['capstone/raft.py'].replace('follower', 'leader');
-  const longerTypeScript = { 'raft.py': barelyBegunPython, 'raft.ts': raftInTypeScript };
-  const longerPython = { 'raft.py': raftInPython, 'raft.ts': 'let term;' };
+test('of two programs that are begun, neither counts, and both are named', async (t) => {
+  const files = { 'raft.py': raftInPython, 'raft.ts': 'let term;' };
 
-  const typeScriptChoice = await describeChoice(longerTypeScript, asCapstone);
-  const pythonChoice = await describeChoice(longerPython, asCapstone);
+  const refusal = await describeChoice(files, asCapstone);
 
-  t.match(typeScriptChoice, /chose ada.zip\/raft.ts over ada.zip\/raft.py/);
-  // "… has no sandbox for Python. … The grader chose ada.zip/raft.py over ada.zip/raft.ts."
-  t.match(pythonChoice, /no sandbox for Python.*chose ada.zip\/raft.py over ada.zip\/raft.ts/);
+  t.match(refusal, /which of these files is the work: ada.zip\/raft.py and ada.zip\/raft.ts/);
 });
 
 test('neither a blank starter nor a Raft in our repository is taken for a capstone', async (t) => {
@@ -172,8 +167,7 @@ test('by features, a solved exercise is chosen, unless there is a capstone', asy
   const choiceWithCapstone = await describeChoice(withCapstone, byFeatures);
 
   t.equal(choiceWithoutCapstone, 'ada.zip/chapters/08-persistence/exercise.ts');
-  // "chose ada.zip/capstone/raft.ts over ada.zip/chapters/08-persistence/exercise.ts"
-  t.match(choiceWithCapstone, /chose \S*raft.ts over .*exercise.ts/);
+  t.equal(choiceWithCapstone, 'ada.zip/capstone/raft.ts');
 });
 
 test('without a chapter, raft.ts or raft.py is refused with advice on --chapter', async (t) => {

@@ -108,18 +108,6 @@ test('the exercise is found, without a note, under any name, in any folder, and 
   }
 });
 
-test('of two copies, the finished one is graded, and a note names the other', async (t) => {
-  const unfinished = solution.replace('me.votedFor = me.id', "todo('start-election')");
-
-  const submission = await openInClass({
-    'ada/exercise.ts': unfinished,
-    'ada/exercise (1).ts': solution,
-  });
-
-  t.equal(exerciseTextOf(submission, voting), solution);
-  t.match(notesOf(submission)[0], /chose exercise \(1\)\.ts over exercise\.ts/);
-});
-
 test('if no chapter is given, the path decides which chapters are graded', async (t) => {
   const project = createFolderWith({
     '03-voting/exercise.ts': solution,

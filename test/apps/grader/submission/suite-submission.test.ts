@@ -56,7 +56,7 @@ async function expectTested(t, files, expectedTexts, scope = votingScope) {
 longTest(
   "both of two students are tested, even if one's file looks like the better choice",
   async (t) => {
-    // Among one student's files, the grader prefers a finished one, or one with the usual name.
+    // Among one student's files, the grader prefers the one with the assigned name.
     // Here, that would leave Bob out. The columns are Ada's path and Bob's path.
     const layouts = [
       ['ada.ts', 'bob-1.ts'],
@@ -108,7 +108,7 @@ longTest("in one student's project, only exercise.ts is tested", async (t) => {
   const otherFiles = [
     // Copies, old versions, and helpers.
     { 'exercise (1).ts': bob, 'exercise.js': cat },
-    { 'old/exercise.ts': unfinishedBob, 'helpers.ts': '', 'notes.pdf': '' },
+    { 'old/exercise-old.ts': unfinishedBob, 'helpers.ts': '', 'notes.pdf': '' },
     // The numbers make the first two names look like those in a download from Canvas.
     { 'notes_2026_10_12_lecture.md': 'x', 'lecture_3_2_slides.pdf': 'x', 'voting.ts': cat },
     // Our own chapter has files with these names.

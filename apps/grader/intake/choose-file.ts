@@ -1,0 +1,151 @@
+// Decides which of several files counts, for exercises and capstones alike. A "candidate" is a file
+// that could be the student's work. The assigned file counts, unless it is untouched. Failing that,
+// the only candidate counts. We never guess: candidates that these rules don't separate are "tied".
+
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+import { restoreUploadName } from './canvas.ts';
+import type { LocatedFile } from './contents.ts';
+import { byLatestUpload, DoubtfulChoiceError, NotRunError } from './items.ts';
+import { originalStemOf, peekAtSubmittedFile, stemOf } from './sources.ts';
+
+/** We read at most this many files when we look for a student's work. */
+export const maxCandidateFiles = 100;
+
+export interface CandidateFile {
+  readonly found: LocatedFile;
+  readonly text: string;
+  /** Whether the file is unusable, in which case it is never taken for untouched. */
+  readonly isUnreadable: boolean;
+}
+
+export interface ChosenFile {
+  readonly found: LocatedFile;
+  /** The other candidates with different work in them. A grade is doubtful if one earns more. */
+  readonly rivals: readonly LocatedFile[];
+  /** The rivals that have as good a claim as `found`. If there are any, no file counts. */
+  readonly tied: readonly LocatedFile[];
+  /** Whether neither its name nor its code suggests the work, so that it may be just a helper. */
+  readonly mayBeHelper?: boolean;
+}
+
+/** What students were asked to hand in. */
+export interface AssignedFile {
+  /** The end of the path's folders, such as `chapters/03-voting`. */
+  readonly folder: string;
+  /** The accepted names, in lowercase and without an extension. */
+  readonly stems: readonly string[];
+  readonly isUntouched: (text: string) => boolean;
+}
+
+/** Returns a name without Canvas's additions, and without the extension of Python or Go. */
+const bareNameOf = ({ file }: LocatedFile) =>
+  (file.attachment ? restoreUploadName(file.name) : file.name).replace(/\.(py|go)(\.txt)?$/i, '');
+
+/** Whether a file has one of these names, or is a copy of it, such as `raft (1).py`. */
+export const hasStem = (found: LocatedFile, stems: readonly string[]): boolean =>
+  stems.includes(originalStemOf(bareNameOf(found)));
+
+/**
+ * Reads the files that may be candidates, those with an assigned name first. Throws NotRunError if
+ * there are too many, and no such name shows which of them matters.
+ */
+export async function readCandidates(
+  files: readonly LocatedFile[],
+  { stems }: AssignedFile,
+): Promise<CandidateFile[]> {
+  const named = files.filter((found) => hasStem(found, stems));
+  const isWithinLimit = (named.length > 0 ? named : files).length <= maxCandidateFiles;
+  if (!isWithinLimit) {
+    throw new NotRunError(
+      `The submission has ${files.length} source files that could be the work, but the grader searches at most ${maxCandidateFiles}, so there is no grade. Keep only one file with the name \`${stems[0]}\`, and put the work into it.`,
+    );
+  }
+
+  const candidates: CandidateFile[] = [];
+  for (const found of [...new Set([...named, ...files])].slice(0, maxCandidateFiles)) {
+    const { text, problem } = await peekAtSubmittedFile(found.file);
+    candidates.push({ found, text: text.trim(), isUnreadable: problem !== undefined });
+  }
+  return candidates;
+}
+
+/** Returns undefined only if there are no candidates. */
+export function chooseAmong(
+  candidates: readonly CandidateFile[],
+  { folder, stems, isUntouched }: AssignedFile,
+): ChosenFile | undefined {
+  let remaining = candidates;
+  const prefer = (isPreferred: (found: LocatedFile) => boolean) => {
+    const preferred = remaining.filter(({ found }) => isPreferred(found));
+    if (preferred.length > 0) remaining = preferred;
+  };
+
+  const begun = candidates.filter(({ text, isUnreadable }) => isUnreadable || !isUntouched(text));
+  const isInAssignedFolder = ({ path }: LocatedFile) =>
+    `/${path.slice(0, -1).join('/')}`.endsWith(`/${folder}`);
+
+  if (begun.length > 0) remaining = begun;
+  prefer((found) => hasStem(found, stems) && isInAssignedFolder(found));
+  prefer((found) => hasStem(found, stems));
+  prefer((found) => !remaining.some((other) => isLaterUploadOf(other.found, found)));
+  prefer((found) => !remaining.some((other) => isSourceOf(other.found, found)));
+  // `exercise.ts` has the assigned name itself, which its copy `exercise (1).ts` doesn't.
+  prefer(({ file }) => stems.includes(stemOf(file.name.replace(/\.(py|go)(\.txt)?$/i, ''))));
+
+  const [chosen] = remaining;
+  if (!chosen) return undefined;
+
+  const rivals = begun.filter((each) => each !== chosen && !haveSameWork(each, chosen));
+  return {
+    found: chosen.found,
+    rivals: rivals.map(({ found }) => found),
+    tied: rivals.filter((each) => remaining.includes(each)).map(({ found }) => found),
+  };
+}
+
+const haveSameWork = (one: CandidateFile, other: CandidateFile) =>
+  one.text === other.text && one.isUnreadable === other.isUnreadable;
+
+/**
+ * Whether a file was uploaded to Canvas, a course platform, to replace `old`. Canvas numbers even
+ * the files that were handed in together, so the names must match, too.
+ */
+function isLaterUploadOf(later: LocatedFile, old: LocatedFile): boolean {
+  if (byLatestUpload(later.file, old.file) >= 0) return false;
+
+  const pythonOrGoExtensionOf = ({ file }: LocatedFile) =>
+    /\.(py|go)(\.txt)?$/i.exec(file.name)?.[1]?.toLowerCase();
+  if (pythonOrGoExtensionOf(later) !== pythonOrGoExtensionOf(old)) return false;
+  return hasStem(later, [originalStemOf(bareNameOf(old))]);
+}
+
+/** Whether the files are like `raft.ts` and the `raft.js` that is compiled from it. */
+const isSourceOf = (source: LocatedFile, { file }: LocatedFile) =>
+  /\.[cm]?js$/i.test(file.name) && source.file.name.toLowerCase() === `${stemOf(file.name)}.ts`;
+
+/** Throws DoubtfulChoiceError if the chosen file is tied with another. */
+export function assertNotTied({ found, tied }: ChosenFile): void {
+  if (tied.length === 0) return;
+  throw new DoubtfulChoiceError(
+    `There is no grade, because the grader can't tell which of these files is the work: ${formatFileList([found, ...tied])}. Remove all but one of them from the submission, and grade it again.`,
+  );
+}
+
+const maxNamesListed = 6;
+
+/** Returns text such as `a.ts, b.ts, and 3 more`. */
+export function formatFileList(files: readonly LocatedFile[]): string {
+  const names = files.slice(0, maxNamesListed).map(({ path }) => sanitizeLine(path.join('/'), 200));
+  const unlistedCount = files.length - names.length;
+  return list(unlistedCount > 0 ? [...names, `${unlistedCount} more`] : names);
+}
+
+/**
+ * Removes what differs between releases, editors, and formatters: first comments and docstrings,
+ * and then the start of import paths, whitespace, quotes, semicolons, and commas.
+ */
+export const normalizeCode = (text: string): string =>
+  text
+    .replace(/\/\*[^]*?(\*\/|$)|"""[^]*?("""|$)|(\/\/|#).*/g, '')
+    .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');

@@ -1,0 +1,77 @@
+// A student may leave several versions of their work in one submission. One of them counts, and the
+// others are its "rivals". If a rival earns more, the student probably meant that one, so we give
+// no grade. Letting the best version count would pay for work that the student has withdrawn.
+
+import type { Report } from '../../../lib/grader/report/report.ts';
+import { computeScore } from '../../../lib/grader/report/report.ts';
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { formatFileList } from '../intake/choose-file.ts';
+import type { LocatedFile } from '../intake/contents.ts';
+import { DoubtfulChoiceError, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
+import type { Submission } from './submissions.ts';
+
+export interface Rival {
+  readonly found: LocatedFile;
+  /** The file that counts in its place. */
+  readonly counted: LocatedFile;
+  /** What the two are compared on: one chapter, or all stages of the capstone. */
+  readonly assignments: readonly Assignment[];
+  /** Opens the submission that there would be for these assignments if the rival counted. */
+  readonly open: () => Promise<Submission>;
+}
+
+/** For each file that counts, a submission costs at most this many more gradings. */
+const maxRivals = 5;
+
+/** Throws DoubtfulChoiceError if a rival earns more than `report` gives, or might. */
+export async function assertNoRivalEarnsMore(
+  report: Report,
+  rivals: readonly Rival[],
+  grade: (submission: Submission) => Promise<Report>,
+): Promise<void> {
+  for (const rival of rivals) {
+    const { counted, assignments } = rival;
+    const tests = report.tests.filter(({ chapter }) =>
+      assignments.some(({ name }) => name === chapter),
+    );
+    const { points, maxPoints } = computeScore(tests);
+    if (points >= maxPoints) continue;
+
+    const versions = rivals.filter((each) => each.counted === counted).map(({ found }) => found);
+    if (versions.length > maxRivals) {
+      throw new DoubtfulChoiceError(describeDoubt(counted, versions));
+    }
+
+    const rivalPoints = await gradeRival(rival, grade);
+    if (rivalPoints <= points) continue;
+
+    // The points include those of hidden tests, so they are only for the teacher.
+    throw new DoubtfulChoiceError(
+      describeDoubt(counted, [rival.found]),
+      `${formatFileList([counted])} earns ${points} of ${maxPoints} points, and ${formatFileList([rival.found])} earns ${rivalPoints}.`,
+    );
+  }
+}
+
+async function gradeRival(
+  { found, counted, open }: Rival,
+  grade: (submission: Submission) => Promise<Report>,
+): Promise<number> {
+  try {
+    return computeScore((await grade(await open())).tests).points;
+  } catch (error) {
+    if (error instanceof NotRunError) {
+      throw new DoubtfulChoiceError(
+        `${describeDoubt(counted, [found])} The grader could not compare them. ${sanitizeLine(error.message, 1000)}`,
+      );
+    }
+    if (error instanceof SubmissionRefusedError) return 0;
+    throw error;
+  }
+}
+
+function describeDoubt(counted: LocatedFile, rivals: readonly LocatedFile[]): string {
+  const [countedName, rivalNames] = [formatFileList([counted]), formatFileList(rivals)];
+  return `There is no grade, because ${rivalNames} could be meant instead of ${countedName}. Remove ${rivalNames} from the submission, or else ${countedName}, and grade it again.`;
+}

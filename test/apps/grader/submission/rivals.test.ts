@@ -1,0 +1,177 @@
+// Of several versions of a student's work, the assigned file counts. If that is in doubt, there is
+// no grade. Canvas names a file <student>_[LATE_]<student ID>_<attachment ID>_<original name>.
+
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { Workers } from '../../../../apps/grader/jobs/workers.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
+import { listAttackTests } from '../../../../lib/grader/score/score.ts';
+import { chapterNamed } from '../../../support.ts';
+import { gradeWithArguments } from '../../cli/solutions.ts';
+import { createFolderWith } from '../handed-in.ts';
+
+// In this course, chapter 1 has four tests of one point each. Its attacks are worth nothing.
+const testNames = ['leader-crashes', 'recovery', 'paper', 'safety'];
+const points = {
+  '01-roles': {
+    ...Object.fromEntries(testNames.map((name) => [name, 1])),
+    ...Object.fromEntries(listAttackTests(chapterNamed('01-roles')).map(({ name }) => [name, 0])),
+  },
+};
+const course = createFolderWith({ 'points.json': JSON.stringify(points) });
+
+const earning = (earns) => `export const node = nodeFromRules(); // earns ${earns}`;
+const importing = (path) => `import '${path}'; export const node = nodeFromRules();`;
+
+/** Runs `grade`. No node runs: a program passes as many tests as its `// earns 3` says. */
+async function grade(...args) {
+  let gradings = 0;
+  const workers = Object.assign(new Workers(0), {
+    async run({ chapter, submitted: { files = [] } }) {
+      gradings++;
+      const earns = Number(/earns (\d)/.exec(JSON.stringify([...files]))?.[1]);
+      const result = { chapter, details: '', milliseconds: 0, verdict: '' };
+      // `safety` comes first, because a node that fails it loses other points, too.
+      const results = testNames.toReversed().map((name, index) => {
+        const status = index < earns ? 'passed' : 'failed';
+        return { ...result, id: `${chapter}/${name}`, name, status };
+      });
+      return { results };
+    },
+  });
+
+  const flags = ['--chapter', '1', '--skip-types', '--seed', '1', '--course', course];
+  const { text } = await gradeWithArguments([...args, ...flags], workers);
+  return { text, gradings };
+}
+
+/** Grades a class, and returns the output, and the points in the order of the submissions. */
+async function gradeClass(downloads, ...flags) {
+  const out = createFolderWith({});
+  const result = await grade(...downloads, '--all', '--out', out, ...flags);
+  const read = (name) => readFileSync(join(out, name), 'utf8');
+  return { ...result, read, out, points: JSON.parse(read('.rows.json')).map((row) => row.points) };
+}
+
+test('the cell is empty if files tie or another earns more, and otherwise has the grade', async (t) => {
+  const untouched = readPackageFile('chapters/01-roles/exercise.ts');
+  const solution = readPackageFile('chapters/01-roles/roles.ts');
+  const cases = [
+    [2, 'a worse backup', { 'exercise.ts': earning(2), 'exercise-old.ts': earning(1) }],
+    [2, 'notes', { 'exercise.ts': earning(2), 'exercise.txt': 'My notes' }],
+    [2, 'equal files', { 'a.ts': earning(2), 'b.ts': earning(2) }],
+    [3, 'an untouched exercise', { 'exercise.ts': untouched, 'mine.ts': earning(3) }],
+    [0, 'our solution', { 'exercise.ts': untouched, 'roles.ts': `${solution}// earns 4` }],
+    [2, 'a capstone', { 'exercise.ts': earning(2), 'capstone/raft.ts': earning(4) }],
+    [null, 'a better copy', { 'exercise.ts': earning(2), 'exercise (1).ts': earning(3) }],
+    [null, 'a better node', { 'exercise.ts': earning(2), 'mine.ts': earning(3) }],
+    [null, 'a tie', { 'a/exercise.ts': earning(4), 'b/exercise.ts': earning(1) }],
+    [
+      null,
+      'a better helper',
+      { 'exercise.ts': importing('./a.ts'), 'a.ts': '// earns 1', 'a (1).ts': '// earns 4' },
+    ],
+  ];
+
+  for (const [expected, label, files] of cases) {
+    const inFolder = Object.entries(files).map(([path, text]) => [`ada/${path}`, text]);
+    const download = createFolderWith({ ...Object.fromEntries(inFolder), 'zoe.ts': earning(4) });
+
+    const { points } = await gradeClass([download]);
+
+    t.deepEqual(points, [expected, 4], label);
+  }
+});
+
+test('no export has a doubtful grade, until the teacher removes a file', async (t) => {
+  const platforms = [
+    ['canvas.csv', 'ada_4001_90001_exercise.ts', 'ada_4001_90002_mine.ts', 'zoe_4002_90003_a.ts'],
+    [
+      'moodle.csv',
+      'ada_101_assignsubmission_file/exercise.ts',
+      'ada_101_assignsubmission_file/mine.ts',
+      'zoe_102_assignsubmission_file/a.ts',
+    ],
+  ];
+
+  for (const [gradebook, assigned, better, classmate] of platforms) {
+    const files = { [assigned]: earning(2), [better]: earning(3), [classmate]: earning(4) };
+    const download = createFolderWith(files);
+
+    const { text, read, out } = await gradeClass([download]);
+
+    // "Remove mine.ts from the submission, … exercise.ts earns 2 of 4 points, and mine.ts earns 3."
+    t.match(text, /Remove mine.ts .* exercise.ts earns 2 of 4 points, and mine.ts earns 3/);
+    t.match(read('summary.csv'), /^"ada[^"]*",,/m);
+    t.match(read(gradebook), /zoe/);
+    t.doesNotMatch(read(gradebook), /ada/);
+
+    rmSync(join(download, assigned));
+    await grade(download, '--all', '--continue', '--out', out);
+
+    t.match(read(gradebook), /ada.*,3\b/);
+  }
+});
+
+test('a student who is graded alone gets no result, and learns the files but no points', async (t) => {
+  const submission = createFolderWith({ 'exercise.ts': earning(2), 'mine.ts': earning(3) });
+  const folder = createFolderWith({});
+  const out = join(folder, 'results.json');
+  const flags = ['--format', 'gradescope', '--out', out, '--runs', join(folder, 'runs')];
+
+  const refusal = await grade(submission, ...flags).catch(String);
+
+  t.match(refusal, /Remove mine.ts from the submission, or else exercise.ts, and grade it again.$/);
+  t.notOk(existsSync(out));
+});
+
+test('after full marks, no other file is graded', async (t) => {
+  const download = createFolderWith({
+    'ada/exercise.ts': earning(4),
+    'ada/exercise-old.ts': earning(1),
+    'zoe.ts': earning(3),
+  });
+
+  const { gradings } = await gradeClass([download]);
+
+  t.equal(gradings, 2, 'one grading for each student');
+});
+
+test('the last submission counts even if it earns less, unless it has only a helper', async (t) => {
+  const onTime = createFolderWith({
+    'ada_4001_90001_exercise.ts': earning(4),
+    'bob_4002_90002_exercise.ts': earning(4),
+  });
+  const late = createFolderWith({
+    'ada_LATE_4001_90011_helpers.ts': 'export const debug = true;',
+    'bob_LATE_4002_90012_mine.ts': earning(1),
+  });
+
+  const { points, text } = await gradeClass([onTime, late]);
+
+  t.deepEqual(points, [4, 1]);
+  t.match(text, /has only helpers.ts, which defines no node. That submission was skipped/);
+});
+
+test("with --exec, an upload without the command's file doesn't replace earlier work", async (t) => {
+  const onTime = createFolderWith({ 'ada/node.js': '1', 'bob/node.js': '1' });
+  const late = createFolderWith({ 'ada/helpers.js': '2', 'bob/node.js': '2' });
+
+  const { text } = await gradeClass([onTime, late], '--exec', 'node node.js');
+
+  t.match(text, /ada does not contain node.js. That submission was skipped/);
+  t.match(text, /bob in .*: replaced by bob/);
+});
+
+test('an import finds a helper that Canvas has renamed before its first dot', async (t) => {
+  const download = createFolderWith({
+    'ada_4001_90001_exercise-1.ts': importing('./raft.types.ts'),
+    'ada_4001_90002_raft-1.types.ts': '// earns 4',
+    'zoe_4002_90003_exercise.ts': earning(3),
+  });
+
+  const { points } = await gradeClass([download]);
+
+  t.deepEqual(points, [4, 3]);
+});
