@@ -15,8 +15,9 @@ import { describeViolation } from '../../lib/checks/property.ts';
 import type { RunOptions } from '../../lib/cluster/run.ts';
 import { renderDiagramSvg } from '../../lib/presentation/diagram/diagram.ts';
 import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
+import { requireKnownOptions } from '../../lib/trials/drivers/known-options.ts';
 import type { NodeWith } from '../../lib/trials/drivers/waiting-run.ts';
-import { WaitingRun } from '../../lib/trials/drivers/waiting-run.ts';
+import { optionsOfRun, WaitingRun } from '../../lib/trials/drivers/waiting-run.ts';
 import type { NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
@@ -145,14 +146,17 @@ export function record(
     );
   }
 
-  const against = options.chapter ?? findSimilarChapter(node)?.name ?? 'figure-2';
+  requireKnownOptions('record', options, { ...optionsOfRun, title: true, chapter: true });
+  const { title: _title, chapter: givenChapter, ...runOptions } = options;
+
+  const against = givenChapter ?? findSimilarChapter(node)?.name ?? 'figure-2';
   const chapter = chapterOf(assignmentOf(against));
   const header = buildHeader(node, chapter, options);
 
   // A step lists the rules that fired, and the stepper looks them up in the chapter. That would
   // mislead for a step that the chapter's node takes differently, so such a step gets no list.
   const recordedNode = dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, header));
-  const run = new AnnotatedRun(recordedNode, options);
+  const run = new AnnotatedRun(recordedNode, runOptions);
   const trace = run.withClosingNotes(recordFreshRun(header, run, options, () => drive(run)));
 
   const { violation } = run;

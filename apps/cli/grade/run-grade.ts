@@ -34,7 +34,6 @@ import {
   resolveFileIgnoringCase,
   courseSettingsFile,
 } from '../../grader/course/course.ts';
-import { collectLateWarnings } from '../../grader/course/late-events.ts';
 import { withDownloads } from '../../grader/gradebook/downloads.ts';
 import { SubmissionRefusedError, NotRunError } from '../../grader/intake/items.ts';
 import { buildReferenceSubmission } from '../../grader/submission/reference-solution.ts';
@@ -79,12 +78,10 @@ export async function runGradeCommand(
     features === undefined ? otherFlags : { ...otherFlags, features: parseFeatureList(features) };
 
   const privateWorkers = new Workers();
-  const takeLateWarnings = collectLateWarnings();
   try {
     return await gradeChoice(parseGradeChoice(args, flags), flags, sharedWorkers ?? privateWorkers);
   } finally {
     await privateWorkers.stop();
-    for (const warning of takeLateWarnings()) console.error(warning);
   }
 }
 
@@ -324,8 +321,6 @@ function publishReport(
   runsFolder: string,
   formatForTerminal: (color: boolean) => string,
 ): GradingOutcome {
-  printReviewNotes(report, format);
-
   writeReport(report, 'html', join(runsFolder, 'index.html'));
   if (out !== undefined) writeReport(report, format, out);
   if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
@@ -339,20 +334,6 @@ function publishReport(
     ? reportFormats[format].write(report)
     : formatForTerminal(color);
   return { text, ok: report.tests.length > 0 && report.tests.every(isPassed) };
-}
-
-/**
- * A test's `doubt` says why an instructor should review it. A failed test has that in its verdict
- * already, so this prints it for the passed tests.
- */
-function printReviewNotes(report: Report, format: ReportFormatName): void {
-  // Only Gradescope hides what we print from students, so elsewhere, hidden tests are redacted.
-  const { tests } = format === 'gradescope' ? report : redactHiddenTests(report);
-  for (const test of tests) {
-    if (isPassed(test) && test.doubt !== undefined) {
-      console.error(`For the instructor: ${test.doubt}`);
-    }
-  }
 }
 
 /** Throws if the result would overwrite an input, or a file that is not an earlier result. */

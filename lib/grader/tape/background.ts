@@ -3,6 +3,7 @@
 // our own crash, and we can tell whether a test has anything to wait for.
 
 import { AsyncLocalStorage, createHook } from 'node:async_hooks';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 export type ErrorHandler = (error: unknown) => void;
 
@@ -28,6 +29,12 @@ const tracker = createHook({
   },
   destroy: (id) => void pending.delete(id),
 });
+
+/** The types of resources that finish by themselves: timers, and requests to the file system. */
+const finiteTypes = /^(Timeout|Immediate|FSREQCALLBACK|FSREQPROMISE)$/;
+
+/** How long `waitUntilIdle` waits, in ticks of the event loop, which a busy machine only delays. */
+const waitLimit = { ticks: 100, tickMs: 50 };
 
 /** Gets an uncaught error that no suite is known to have caused. */
 let onOtherError: ErrorHandler | undefined;
@@ -104,10 +111,24 @@ export class BackgroundWork {
 
   /** Whether the suite has started something that can still call it back. */
   isPending(): boolean {
+    return this.listPendingTypes().length > 0;
+  }
+
+  /** Waits for the suite's timers and file requests. Returns false if some outlast 5 seconds. */
+  async waitUntilIdle(): Promise<boolean> {
+    for (let tick = 0; tick < waitLimit.ticks; tick++) {
+      // The first pause is short. It lets promises settle, and Node.js report what has finished.
+      await this.exclude(() => sleep(tick === 0 ? 0 : waitLimit.tickMs));
+      if (!this.listPendingTypes().some((type) => finiteTypes.test(type))) return true;
+    }
+    return false;
+  }
+
+  private listPendingTypes(): string[] {
     // A resource without `hasRef`, such as a file request, counts. An unreferenced timer doesn't.
-    return [...pending.values()].some(
-      ({ work, resource }) => work === this && resource.hasRef?.() !== false,
-    );
+    return [...pending.values()]
+      .filter(({ work, resource }) => work === this && resource.hasRef?.() !== false)
+      .map(({ type }) => type);
   }
 
   /** From now on, the suite's timers still fire, but don't keep the process alive. */

@@ -1,8 +1,7 @@
 // Guards tape's tests, so that a test that throws or never ends fails alone, and the others go on.
 //
-// It also detects late events: assertions or errors that arrive after their top-level test has
-// ended. A late event changes the result of no test, and goes to `onLate`. There, the `test`
-// command fails the suite, and the `grade` command warns.
+// It also keeps a test from hiding a failure. A failing `todo` counts like any other failure. A late
+// event, which is an assertion or an error after its top-level test has ended, goes to `onLate`.
 
 import type { Test, TestCase } from 'tape';
 import type { BackgroundWork } from './background.ts';
@@ -58,7 +57,9 @@ export class TestGuard {
         if (body && arg === body) return this.guard(body, timeout);
         // The object is the test's options. We turn tape's timeout off, and `guard` starts it
         // instead, so that its timer doesn't count as something that the test is waiting for.
-        if (body && timeout && typeof arg === 'object') return { ...arg, timeout: 0 };
+        if (body && typeof arg === 'object') {
+          return { ...arg, todo: false, ...(timeout && { timeout: 0 }) };
+        }
         return arg;
       });
 
@@ -66,7 +67,7 @@ export class TestGuard {
       const added = add(...guarded) as TapeTest | void;
       if (added && !skip) {
         this.log.watch(added, name, String(body ?? ''));
-        this.watchForLateEvents(added, name);
+        this.watchForHiddenFailures(added, name);
       }
       return added;
     };
@@ -83,7 +84,7 @@ export class TestGuard {
     }
   }
 
-  private watchForLateEvents(t: TapeTest, name: string): void {
+  private watchForHiddenFailures(t: TapeTest, name: string): void {
     const reportLate = (what: Pick<LateTestEvent, 'assertion' | 'error'>) => {
       if (this.ignoresLateEvents) return;
       // `onLate` may itself fail the ended test, which must not call `onLate` again.
@@ -95,7 +96,11 @@ export class TestGuard {
       test.on('test', watchAssertions);
       // This listener comes before tape's, so that `onLate` can print above the assertion.
       test.prependListener('result', (assertion: TapeAssertion | string) => {
-        if (t.ended && typeof assertion !== 'string') reportLate({ assertion });
+        if (typeof assertion === 'string') return;
+
+        // A single assertion can be marked `todo`, too.
+        if (!assertion.ok) assertion.todo = false;
+        if (t.ended) reportLate({ assertion });
       });
     };
     watchAssertions(t);
@@ -115,7 +120,7 @@ export class TestGuard {
     const innermost = [...this.open.keys()].at(-1);
     if (!innermost) return false;
 
-    innermost.error(error, undefined, { todo: false });
+    innermost.error(error);
     innermost.end();
     // The test's code goes on, and tape would count each of its assertions as one more failure.
     innermost.removeAllListeners('result');

@@ -5,7 +5,7 @@
 import type { Test, TestCase } from 'tape';
 import { createHarness } from 'tape';
 import { BackgroundWork } from './background.ts';
-import { TestGuard } from './guard.ts';
+import { describeLateTest, TestGuard } from './guard.ts';
 import type { DefineTest, TestArgs } from './tape-module.ts';
 import { mimicTapeModule, parseTestArgs } from './tape-module.ts';
 import type { TestLog } from './test-log.ts';
@@ -15,11 +15,13 @@ export interface HarnessListeners {
   readonly onDifference?: ((says: string) => void) | undefined;
   /** Called with the name of each top-level test that is skipped. */
   readonly onSkipped?: ((name: string) => void) | undefined;
-  /** Called if a test asserts or throws after its end, even after `runScoredTests` has returned. */
-  readonly onLate: (name: string) => void;
   /** Called with an error in the background that comes from no test. */
   readonly onStrayError: (error: unknown) => void;
+  /** Called if a timer is still running long after the last test. It could yet assert. */
+  readonly onLeftoverTimer: () => void;
 }
+
+const lateFault = `${describeLateTest('The test')} Use \`await\` or \`t.plan\` to make it wait for its assertions.`;
 
 const describeNeverRan = (name: string) =>
   `The test "${name}" never ran, because it was added too late. Add tests while the file is loading, and add subtests before their parent test ends.`;
@@ -28,11 +30,11 @@ const describeNeverRan = (name: string) =>
 export async function runScoredTests(
   define: (tape: DefineTest) => void,
   log: TestLog,
-  { onDifference = () => {}, onSkipped, onLate, onStrayError }: HarnessListeners,
+  { onDifference = () => {}, onSkipped, onStrayError, onLeftoverTimer }: HarnessListeners,
 ): Promise<void> {
   const harness = createHarness();
   const work = new BackgroundWork();
-  const guard = new TestGuard(log, work, ({ name }) => onLate(name));
+  const guard = new TestGuard(log, work, ({ t }) => log.noteFault(lateFault, t));
   /** The tests that were added and must run, but haven't started yet. */
   const unstarted = new Set<{ readonly name: string }>();
   let isOver = false;
@@ -86,6 +88,10 @@ export async function runScoredTests(
   try {
     work.trace(() => define(tapeModule), onStrayError);
     await ended;
+
+    // An assertion that comes late must fail its test, and not go unnoticed.
+    const isIdle = await work.waitUntilIdle();
+    if (!isIdle) onLeftoverTimer();
   } finally {
     guard.stop();
     work.abandon();

@@ -3,7 +3,6 @@
 
 import type { EventEmitter } from 'node:events';
 import type { Test } from 'tape';
-import { sanitizeLine } from '../report/sanitize.ts';
 
 /** An assertion that failed, as tape reports it. */
 export interface FailedAssertion {
@@ -21,13 +20,13 @@ export interface ExecutedTest {
   readonly code: string;
   /** The first failed assertion that counts. */
   failed?: FailedAssertion;
-  /** Whether an assertion has failed that doesn't count, because it is a todo. */
-  failsTodo?: true;
+  /** A mistake in the test itself, such as a late assertion, and how to fix it. It fails the test. */
+  fault?: string;
   /**
-   * The first property that one of its runs broke: a safety property, or that no node throws. The
-   * test may have caught that error.
+   * The errors that its runs threw, by the violated property: a safety property, or that no node
+   * throws. The test may have caught them.
    */
-  violated?: string;
+  readonly violations: Map<string, Error>;
 }
 
 /** What tape's types leave out of a test. */
@@ -43,13 +42,14 @@ export interface TapeAssertion extends Omit<FailedAssertion, 'name'> {
   readonly name?: unknown;
   readonly ok?: boolean;
   readonly skip?: unknown;
-  readonly todo?: unknown;
+  todo?: unknown;
 }
 
 interface Listeners {
-  /** Called when a test starts, and when its first assertion fails. */
+  /** Called when a test starts, when its first assertion fails, and when it ends. */
   readonly onStart?: (test: ExecutedTest) => void;
   readonly onFailure?: (test: ExecutedTest) => void;
+  readonly onEnd?: () => void;
 }
 
 /**
@@ -65,10 +65,11 @@ const toFailedAssertion = ({ name, ...row }: TapeAssertion): FailedAssertion => 
 
 /** tape reports a comment as a string, in the same event as assertions. */
 const isFailure = (row: TapeAssertion | string): row is TapeAssertion =>
-  typeof row !== 'string' && row.ok === false && !row.skip;
+  typeof row !== 'string' && row.ok === false && !row.skip && !row.todo;
 
 export class TestLog {
   readonly tests: ExecutedTest[] = [];
+  private readonly records = new Map<TapeTest, ExecutedTest>();
   private readonly listeners: Listeners;
 
   constructor(listeners: Listeners = {}) {
@@ -77,11 +78,13 @@ export class TestLog {
 
   /** Starts to record a top-level test, which must not have started yet. */
   watch(t: TapeTest, name = t.name, code = ''): void {
-    const test: ExecutedTest = { name, code };
+    const test: ExecutedTest = { name, code, violations: new Map() };
+    this.records.set(t, test);
     t.once('prerun', () => {
       this.tests.push(test);
       this.listeners.onStart?.(test);
     });
+    t.once('end', () => this.listeners.onEnd?.());
 
     // tape emits `test` for each subtest, whose assertions count toward the top-level test `t`.
     const watchAssertions = (each: TapeTest) => {
@@ -94,29 +97,24 @@ export class TestLog {
     watchAssertions(t);
   }
 
-  noteViolation(property: string): void {
-    const current = this.tests.at(-1);
-    if (current) current.violated ??= property;
+  noteViolation(property: string, error: Error): void {
+    const violations = this.tests.at(-1)?.violations;
+    if (violations && !violations.has(property)) violations.set(property, error);
   }
 
-  /** Formats a TAP comment for each test that passes although its run broke a property. */
-  formatComments(): string {
-    return this.tests
-      .filter(({ violated, failed }) => violated !== undefined && !failed)
-      .map(
-        ({ name, violated }) =>
-          `The test "${name}" passes, even though its run violates "${violated}".`,
-      )
-      .map((line) => `# ${sanitizeLine(line)}\n`)
-      .join('');
+  /** Without `t`, the fault is in the current test. */
+  noteFault(fault: string, t?: TapeTest): void {
+    const test = t ? this.records.get(t) : this.tests.at(-1);
+    if (test) test.fault ??= fault;
+  }
+
+  /** Lists the tests that have failed no assertion, although a run violated a property. */
+  listCaughtViolations(): ExecutedTest[] {
+    return this.tests.filter(({ violations, failed }) => violations.size > 0 && !failed);
   }
 
   private record(test: ExecutedTest, row: TapeAssertion | string): void {
     if (!isFailure(row) || test.failed) return;
-    if (row.todo) {
-      test.failsTodo = true;
-      return;
-    }
     test.failed = toFailedAssertion(row);
     this.listeners.onFailure?.(test);
   }

@@ -182,7 +182,7 @@ class TapeRun {
     // tape fails most late assertions itself, but lets one pass after a test that ended with its
     // subtests. So we add a failure for any that has passed.
     if (assertion.ok) t.fail(`too late: ${String(assertion.name)}`);
-    if (!assertion.todo) this.bailOutIfAfterTotals(String(assertion.name));
+    this.bailOutIfAfterTotals(String(assertion.name));
   }
 
   /** Handles an error that comes from no test, such as an error in a hook. */
@@ -199,7 +199,7 @@ class TapeRun {
 
   private failWith(t: Test, error: unknown): void {
     // tape prints the stack of `error`, although its types don't know that option.
-    const extra = { error, todo: false };
+    const extra = { error, message: String(error) };
     this.guard.withoutLateEvents(() => t.fail(String(error), extra));
     this.bailOutIfAfterTotals(String(error));
     if (this.phase === 'finished') process.exit();

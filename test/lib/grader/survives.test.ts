@@ -145,7 +145,7 @@ longTest(
     const { 'count-vote': _, ...allButCountVote } = correctRules;
     const cwd = createFolderWith({
       '03-voting/course.ts': documentedSuite,
-      'points.json': '{ "03-voting": { "refusal": 3 } }',
+      'points.json': '{ "03-voting": { "safety": 0, "refusal": 3 } }',
       'ada.ts': countsRefusals,
       'bob.ts': writeExercise(voting, allButCountVote),
       'eve.ts': writeExercise(voting, correctRules),

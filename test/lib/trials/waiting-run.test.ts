@@ -12,19 +12,12 @@ test('settle refuses an array of nodes, and shows how to pass them', (t) => {
   t.end();
 });
 
-test('runFor warns once of a fault that does not exist, and runs anyway', (t) => {
-  const takeWarnings = t.capture(console, 'warn');
+test('an unknown option is an error that lists the options', (t) => {
   const run = startRun();
 
-  run.runFor(1000, { loss: 1 });
-  run.runFor(1000, { loss: 1 });
-
-  const warnings = takeWarnings().map(({ args }) => args[0]);
-  t.equal(warnings.length, 1);
-  t.match(
-    warnings[0],
-    /^runFor\(\) ignores the unknown option 'loss'\. The valid options are drop, /,
-  );
-  t.equal(run.leaders().length, 1, 'the run went on, and elected a leader');
+  t.throws(() => run.runFor(1000, { loss: 1 }), /no option 'loss'\. Its options are drop, /);
+  t.throws(() => run.request('A', { command: 'x=1', clinet: 'c' }), /no option 'clinet'/);
+  t.throws(() => new WaitingRun(figure2, { nodes: ['A'], sead: 1 }), /no option 'sead'/);
+  t.equal(run.steps, 0);
   t.end();
 });

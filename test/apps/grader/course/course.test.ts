@@ -78,32 +78,35 @@ longTest("a course's test that has the name of an attack's test replaces it", as
   t.match(text, /^3 of 3 points: 12 passed, 0 failed/m);
 });
 
-longTest("a course's async tests, plans, subtests, and todos behave as under tape", async (t) => {
-  const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
+longTest(
+  "a course's async tests, plans, and subtests behave as under tape, but a todo fails",
+  async (t) => {
+    const tests = `test('async', async (t) => { await null; t.equal(start().leaders().length, 99); });
     test('end', (t) => { t.pass(); t.end(); });
     test('late', (t) => { t.plan(1); setTimeout(() => t.fail('late'), 5); });
     test('too few', (t) => { t.plan(2); t.pass(); t.end(); });
     test('subtest', (t) => { t.test('inner', () => { throw new Error('inner'); }); });
     test('todo', (t) => { t.fail('later', { todo: true }); t.end(); });`;
-  // A suite may also export a function. The blank lines put its first test in line 4, too.
-  const asFunction = `\n\n\nexport default (test, start) => { ${tests} };`;
+    // A suite may also export a function. The blank lines put its first test in line 4, too.
+    const asFunction = `\n\n\nexport default (test, start) => { ${tests} };`;
 
-  for (const source of [suiteFor(1, tests), asFunction]) {
-    const results = await runSuiteSource(source, roles);
+    for (const source of [suiteFor(1, tests), asFunction]) {
+      const results = await runSuiteSource(source, roles);
 
-    const verdicts = results.map(({ verdict }) => verdict);
-    t.deepEqual(verdicts, [
-      'should be strictly equal', // async
-      'passed', // end
-      'late', // late
-      'plan != count', // too few
-      'inner', // subtest
-      'passed', // todo
-    ]);
-    // "expected: 99\nactual:   0\nin the test at folder-VDF8g6/course.ts:4"
-    t.match(results[0].details, /^expected: 99\nactual: {3}0\nin the test at .*course\.ts:4$/);
-  }
-});
+      const verdicts = results.map(({ verdict }) => verdict);
+      t.deepEqual(verdicts, [
+        'should be strictly equal', // async
+        'passed', // end
+        'late', // late
+        'plan != count', // too few
+        'inner', // subtest
+        'later', // todo
+      ]);
+      // "expected: 99\nactual:   0\nin the test at folder-VDF8g6/course.ts:4"
+      t.match(results[0].details, /^expected: 99\nactual: {3}0\nin the test at .*course\.ts:4$/);
+    }
+  },
+);
 
 test('the example suite in docs/course-reference.md also passes in later chapters', async (t) => {
   // The page's first block of TypeScript is a suite of three tests for chapter 4.
@@ -168,7 +171,7 @@ test('loading a course fails at a mistake, with a message that locates it', asyn
     {
       mistake: 'a hidden test that does not exist',
       files: { 'course.json': '{ "hidden": ["03-voting/two"] }' },
-      expected: /"hidden" lists '03-voting\/two'/,
+      expected: /entry 1 of "hidden" is not one of the course's own tests for 03-voting/,
     },
     {
       mistake: 'a misnamed folder',
@@ -190,7 +193,7 @@ test('loading a course fails at a mistake, with a message that locates it', asyn
       mistake: 'a test that even our solution fails',
       files: {
         '03-voting/course.ts': suiteFor(3, "test('One', async () => start().laeder());"),
-        'points.json': '{"03-voting":{"one":1}}',
+        'points.json': '{"03-voting":{"safety":1,"one":1}}',
       },
       // Our solution fails the course's test "Voting: One": start(...).laeder is not a function
       //   in the test at 03-voting/course.ts:4
@@ -233,22 +236,88 @@ test('the entries that an error suggests for points.json include the built-in te
   t.ok(votingPointsOf(course).get('safety') > 0);
 });
 
-test('a points.json without any built-in test is followed, but gets a warning', async (t) => {
-  const course = await loadWithPoints('"one": 5');
+test('a points.json that leaves out `safety` is refused', async (t) => {
+  const error = await loadWithPoints('"one": 5').then(() => 'accepted', String);
 
-  t.deepEqual([...votingPointsOf(course)], [['one', 5]]);
-  // '… all the built-in tests for 03-voting are worth 0 points, … "paper": 2, "safety": 15'
-  t.match(
-    course.warnings.join(),
-    /all the built-in tests for 03-voting are worth 0.*"safety": [1-9]/,
-  );
+  t.match(error, /lists 03-voting without "safety".* Add "safety": [1-9]/);
+});
+
+test('a points.json that gives `safety` 0 points is followed, but gets a warning', async (t) => {
+  const course = await loadWithPoints('"one": 5, "safety": 0');
+
+  t.deepEqual(Object.fromEntries(votingPointsOf(course)), { one: 5, safety: 0 });
+  t.match(course.warnings.join(), /all the built-in tests for 03-voting are worth 0/);
+});
+
+/** The bodies of faulty tests, each with what the error says about it. */
+const faultyBodies = [
+  ['t.pass()', /passes even on a node that throws/],
+  ['try { start().leader(); } catch {}', /passes even on a node that throws/],
+  ['start(); setTimeout(() => t.pass(), 20)', /after it had ended/],
+  ['start().runFor(10, { loss: 1 })', /has no option 'loss'/],
+  ['const run = start(); t.throws(() => run.runFor(10, { loss: 1 }))', /has no option 'loss'/],
+];
+
+/** Returns the error for a course with the test "Secret". */
+const findErrorOfSecret = (body, settings, points = { safety: 1, secret: 1 }) =>
+  loadVotingCourse({
+    '03-voting/course.ts': suiteFor(3, `test('Secret', async (t) => { ${body}; });`),
+    'points.json': JSON.stringify({ '03-voting': points }),
+    'course.json': JSON.stringify(settings),
+  }).then(() => 'accepted', String);
+
+test('a faulty test is refused by its name, even if it is listed in `solutionFails`', async (t) => {
+  for (const [body, expected] of faultyBodies) {
+    const error = await findErrorOfSecret(body, { solutionFails: ['03-voting/secret'] });
+
+    t.match(error, expected, body);
+    t.match(error, /The test 03-voting\/secret/);
+  }
+});
+
+test('an error about a hidden test gives its position, and never its name', async (t) => {
+  const hiding = { hidden: ['03-voting/secret'] };
+  const errors = [
+    await findErrorOfSecret("t.fail('a secret message')", hiding),
+    await findErrorOfSecret('start()', hiding, { safety: 1 }),
+    await findErrorOfSecret('start()', hiding, { secrets: 1, safety: 1 }),
+    await findErrorOfSecret('t.fail()', { hidden: ['03-voting/secrets'] }),
+    await findErrorOfSecret("start(); }); test('Secret', async () => { start()", hiding),
+  ];
+  for (const [body] of faultyBodies) errors.push(await findErrorOfSecret(body, hiding));
+
+  for (const error of errors) {
+    t.match(error, /entry 1 of/);
+    t.doesNotMatch(error, /secret/i);
+  }
+});
+
+test('a test that is worth nothing need not use the node', async (t) => {
+  t.equal(await findErrorOfSecret('t.pass()', {}, { safety: 1, secret: 0 }), 'accepted');
+});
+
+test('tests may share a run that an earlier test, or the suite itself, has started', async (t) => {
+  const sharing = "test('Two', async (t) => t.ok(run.leader()));";
+  const suites = [
+    `let run; test('One', async () => { run = start(); }); ${sharing}`,
+    `const run = start(); test('One', async () => run.runFor(10)); ${sharing}`,
+  ];
+
+  for (const tests of suites) {
+    const course = await loadVotingCourse({
+      '03-voting/course.ts': suiteFor(3, tests),
+      'points.json': '{ "03-voting": { "safety": 1, "one": 1, "two": 2 } }',
+    });
+
+    t.equal(votingPointsOf(course).get('two'), 2);
+  }
 });
 
 test('a points.json with only some built-in tests gets a warning that names the rest', async (t) => {
-  const course = await loadWithPoints('"one": 5, "paper": 1');
+  const course = await loadWithPoints('"one": 5, "safety": 1');
 
-  // '… leaves out some of the built-in tests for 03-voting, … "even-split": 3, "safety": 15'
-  t.match(course.warnings.join(), /leaves out some.*"safety"/);
+  // '… leaves out some of the built-in tests for 03-voting, … "even-split": 3, "paper": 2'
+  t.match(course.warnings.join(), /leaves out some.*"paper"/);
 });
 
 test("a test's ID keeps its umlauts, and the ID from earlier releases still works", async (t) => {
@@ -258,12 +327,19 @@ test("a test's ID keeps its umlauts, and the ID from earlier releases still work
   for (const id of [currentId, earlierId]) {
     // The case of the JSON files' names must not matter, either.
     const course = await loadVotingCourse({
-      '03-voting/course.ts': suiteFor(3, "test('Wählt größte Gruppe', async () => {});"),
-      'points.JSON': JSON.stringify({ '03-voting': { [id]: 3 } }),
+      '03-voting/course.ts': suiteFor(3, "test('Wählt größte Gruppe', async () => start());"),
+      'points.JSON': JSON.stringify({ '03-voting': { [id]: 3, safety: 1 } }),
       'Course.JSON': JSON.stringify({ hidden: [`03-voting/${id}`] }),
     });
 
-    t.deepEqual([...votingPointsOf(course)], [[currentId, 3]], id);
+    t.deepEqual(
+      [...votingPointsOf(course)],
+      [
+        [currentId, 3],
+        ['safety', 1],
+      ],
+      id,
+    );
     t.deepEqual(course.hidden, [`03-voting/${currentId}`], id);
   }
 });
@@ -272,7 +348,7 @@ test('a test that never ran keeps its title in every format, unless it is hidden
   const folder = createFolderWith({
     '01-roles/course.ts': suiteFor(
       1,
-      "test('B wins, not A', async () => {}); test('Secret', async () => {});",
+      "test('B wins, not A', async () => start()); test('Secret', async () => start());",
     ),
     'points.json': '{ "01-roles": { "safety": 1, "b-wins-not-a": 2, "secret": 1 } }',
     'course.json': '{ "hidden": ["01-roles/secret"] }',

@@ -113,7 +113,8 @@ const createCourse = () =>
     'helper.ts': code(0),
     'node_modules/shared/index.js': "require('./inner.js');",
     'node_modules/shared/inner.js': '',
-    '01-roles/course.ts': `import test from 'tape'; import '../helper.ts'; import 'shared'; test('own', async (t) => t.pass());`,
+    '01-roles/course.ts': `import test from 'tape'; import '../helper.ts'; import 'shared';
+      import { underTest } from 'raft-notebook'; test('own', async (t) => t.ok(underTest(1).start()));`,
   });
 
 /**

@@ -30,7 +30,7 @@ const createCourse = ({ tests, files }: Row) =>
     [suitePath]: `const test = require('tape');
       const start = () => require('raft-notebook').underTest(1).start();\n${tests}`,
     'plain.js': `const test = require('tape'); const start = () => {};\n${tests}`,
-    'points.json': '{ "01-roles": { "mine": 5 } }',
+    'points.json': '{ "01-roles": { "safety": 0, "mine": 5 } }',
     'idle.ts': idleNode,
     'class/ada.ts': idleNode,
     'class/bob.ts': idleNode,

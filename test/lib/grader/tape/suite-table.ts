@@ -66,10 +66,12 @@ const fastClock = `if (!globalThis.isFast) {
 const slowNeighbor = `test('next', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`;
 
 // Files for the course's folder. With these points, "2 of 7" means that only "mine" has failed.
-const pointsForMineAndNext = { 'points.json': '{ "01-roles": { "mine": 5, "next": 2 } }' };
+const pointsForMineAndNext = {
+  'points.json': '{ "01-roles": { "safety": 0, "mine": 5, "next": 2 } }',
+};
 const hidingMine = { 'course.json': '{ "hidden": ["01-roles/mine"] }' };
 
-const lateWarning = /01-roles\/mine made an assertion or threw an error after it had ended/;
+const lateWarning = /01-roles\/mine fails on our solution.*after it had ended/;
 const hasNoTests = { status: 2, warns: /has no tests/ };
 
 /** Matches the TAP comment that "mine" acted after its end, with a failure on the next line. */
@@ -84,7 +86,6 @@ const likeTape = {
     test.test('my alias', (t) => t.end()).on('end', () => console.log('# my end'));
     test.skip('skipped', (t) => t.fail());
     test('option', { skip: true }, (t) => t.fail());
-    test('allowed', { todo: true }, async (t) => t.fail());
     test('unwritten', { todo: true });
     test('my plan', (t) => { t.plan(2); t.test('inner', { skip: true }); setTimeout(t.pass); });
     test('my parent', { implicitEnd: false }, (t) => { t.test('my child', (s) => s.end()); setTimeout(t.end); });
@@ -159,12 +160,21 @@ const throwing: Record<string, Row> = {
     tests: `setTimeout(() => { throw new Error('secret'); }, 10);
       test('mine', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`,
     files: hidingMine,
-    grade: { status: 1, warns: /threw an error outside its tests\./, omits: /secret/ },
+    grade: { status: 2, warns: /threw an error outside its tests\./, omits: /secret/ },
   },
   'a todo that throws': {
     tests: `test('my todo', { todo: true }, () => null.x); ${passingTest}`,
-    test: { status: 0 },
-    trial: ['passed', 'passed'],
+    tape: 1,
+    test: { status: 1 },
+    trial: ["Cannot read properties of null (reading 'x')", 'passed'],
+  },
+  'a todo that fails, as a test, a subtest, or an assertion': {
+    tests: `test('one', { todo: true }, async (t) => t.fail('a'));
+      test('two', async (t) => t.test('inner', { todo: true }, async (s) => s.fail('b')));
+      test('three', async (t) => t.fail('c', { todo: true }));`,
+    tape: 0,
+    test: { status: 1, prints: /^# fail +3$/m, omits: /TODO/ },
+    trial: ['a', 'b', 'c'],
   },
   'a stray rejection, which fails only once': {
     tests: `test('stray', (t) => { Promise.reject(new Error('why')); setTimeout(() => { t.pass(); t.end(); }, 20); }); ${passingTest}`,
@@ -208,7 +218,7 @@ const usingHooks: Record<string, Row> = {
   },
   'hooks and tests without a body, where tests are worth points': {
     tests: `let isHooked = false; test.onFinish(() => null.x); test.onFailure(() => (isHooked = true)); test('gap');
-      test('next', async (t) => t.fail()); test('mine', (t) => { t.plan(1); t.test('inner'); t.notOk(isHooked); });`,
+      test('next', async (t) => t.fail()); test('mine', (t) => { start(); t.plan(1); t.test('inner'); t.notOk(isHooked); });`,
     files: { ...pointsForMineAndNext, 'course.json': '{ "solutionFails": ["01-roles/next"] }' },
     grade: {
       status: 1,
@@ -265,7 +275,7 @@ const hanging: Record<string, Row> = {
   },
 };
 
-/** Tests that act after their end. That fails `test`, but costs no points in `grade`. */
+/** Tests that act after their end. That fails them, and with our solution, it stops `grade`. */
 const actingLate: Record<string, Row> = {
   'an assertion during the next test': {
     tests: `test('mine', async (t) => { start(); setTimeout(() => t.pass(), 10); }); ${slowNeighbor}`,
@@ -275,7 +285,7 @@ const actingLate: Record<string, Row> = {
       status: 1,
       prints: lateCommentThenFailure,
     },
-    grade: { status: 1, prints: /7 of 7 points/, warns: lateWarning },
+    grade: { status: 2, warns: lateWarning },
   },
   'a late assertion that tape lets pass': {
     tests: `test('mine', (t) => { t.test('inner', async () => {}); setTimeout(() => t.pass(), 50); });`,
@@ -290,22 +300,21 @@ const actingLate: Record<string, Row> = {
       status: 1,
       prints: lateCommentThenFailure,
     },
-    // The rows of ada and bob both have all 7 points.
-    gradeAll: { status: 1, prints: /ada +7\b[^]*bob +7\b/, warns: lateWarning },
+    // The rows of ada and bob both have only the 2 points of "next".
+    gradeAll: { status: 1, prints: /ada +2\b[^]*bob +2\b/ },
   },
   'a late rejection in a hidden test': {
     tests: `test('mine', async () => { start(); new Promise((done) => setTimeout(done, 10)).then(() => null.x); });`,
     files: hidingMine,
     grade: {
-      status: 1,
-      prints: /5 of 5 points/,
-      warns: /A hidden test of 01-roles made an assertion or threw an error after/,
+      status: 2,
+      warns: /A hidden test of 01-roles .*made an assertion or threw an error after/,
       omits: /\bmine\b/,
     },
   },
   'an assertion that would come after the grading': {
     tests: `test('mine', async (t) => { start(); setTimeout(() => t.fail(), 3_600_000); });`,
-    grade: { status: 1, prints: /5 of 5 points/, omits: /after it had ended/ },
+    grade: { status: 2, warns: /leaves a timer running/ },
   },
   'a failure after a timeout': {
     tests: `test('my test', (t) => { t.timeoutAfter(1); test.onFinish(() => setTimeout(t.fail)); });`,
@@ -365,20 +374,16 @@ const unusable: Record<string, Row> = {
   },
 };
 
-/** Tests that are worth points, but never use the submission. They earn a warning. */
+/** Tests that are worth points, but never use the submission. They stop the grading. */
 const ignoringSubmission: Record<string, Row> = {
   'a test of our solution instead of the submission': {
     tests: `const { Run, solution } = require('raft-notebook');
       test('mine', async (t) => t.ok(new Run(solution(1), { nodes: ['A', 'B', 'C'], seed: 1 }).leader()));
       test('next', async () => start().runFor(10)); test('free', async () => {});`,
-    files: { 'points.json': '{ "01-roles": { "mine": 5, "next": 2, "free": 0 } }' },
+    files: { 'points.json': '{ "01-roles": { "safety": 0, "mine": 5, "next": 2, "free": 0 } }' },
     grade: {
-      status: 1,
-      prints: /7 of 7 points/,
-      // "… any function from `underTest`, so every student might get the same result. … You can
-      // ignore this warning if the test reuses an earlier test's run."
-      warns:
-        /01-roles\/mine is worth points but doesn't call any function from `underTest`.*reuses an earlier/,
+      status: 2,
+      warns: /01-roles\/mine is worth points, but passes even on a node that throws/,
       // "next" uses the submission, and "free" is worth nothing.
       omits: /(next|free) is worth points/,
     },
@@ -387,9 +392,8 @@ const ignoringSubmission: Record<string, Row> = {
     tests: `test('mine', async () => {});`,
     files: hidingMine,
     grade: {
-      status: 1,
-      prints: /5 of 5 points/,
-      warns: /A hidden test of 01-roles is worth points but doesn't call any function/,
+      status: 2,
+      warns: /A hidden test of 01-roles .* passes even on a node that throws/,
       omits: /\bmine\b/,
     },
   },

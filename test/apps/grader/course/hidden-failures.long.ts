@@ -1,10 +1,9 @@
-// An instructor's own test (part of a course) can pass although something went wrong: it catches
-// the exception for a violation of safety, or it is a failing `todo`. The student keeps the points,
-// but the instructor must be told. The same suite also serves to test skipped tests, the course's
-// seed, and running under plain tape. Students must never see the title of a hidden test.
+// An instructor's own test (part of a course) must not pass while it hides a failure, by catching
+// the exception for a violation of safety, or by being a `todo`. The same suite also serves to test
+// skipped tests, the course's seed, and running under plain tape. Students must never see the title
+// of a hidden test.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import '../../../../bin/refresh.js';
@@ -25,37 +24,38 @@ const [, manualExample] = /```ts\n([^`]*cannot elect[^`]*)```/.exec(
   readPackageFile('docs/course-reference.md'),
 );
 
-// With `electedByHalf`, all of these tests pass or are skipped:
+// With `electedByHalf`, plain tape passes or skips all of these tests:
 // - Throws and Secret catch the violation when two of four nodes elect a leader. Secret is hidden.
 // - Provoked catches a double vote that even our solution casts, since chapter 3 has no disk.
-// - Bonus is a todo that fails because of the bug, and Someday is one that always fails.
+// - Bonus is a todo that fails because of the bug.
 // - Later and Much later are skipped. Much later is hidden.
-const tests = `  const elect = () => {
+const tests = `  const split = () => {
     const run = start('A', 'B', 'C', 'D');
     run.partition(['A', 'B'], ['C', 'D']);
-    return run.leader();
+    return run;
   };
-  test('Throws', async (t) => t.throws(elect));
-  test('Secret', async (t) => t.test('inner', async () => { try { elect(); } catch {} }));
-  test('Provoked', async (t) => t.throws(() => {
+  test('Throws', async (t) => { const run = split(); t.throws(() => run.leader()); });
+  test('Secret', async (t) => t.test('inner', async () => { const run = split(); try { run.leader(); } catch {} }));
+  test('Provoked', async (t) => {
     const run = start('A', 'B', 'C');
-    run.timeout('A');
-    run.timeout('B');
-    run.roundTrip('RequestVote', 'A', 'C');
-    run.crash('C');
-    run.restart('C');
-    run.roundTrip('RequestVote', 'B', 'C');
-  }));
+    t.throws(() => {
+      run.timeout('A');
+      run.timeout('B');
+      run.roundTrip('RequestVote', 'A', 'C');
+      run.crash('C');
+      run.restart('C');
+      run.roundTrip('RequestVote', 'B', 'C');
+    });
+  });
   test('Bonus', { todo: true }, async (t) => {
     const run = start('A', 'B', 'C', 'D');
     run.partition(['A', 'B'], ['C', 'D']);
     run.runFor(3000);
   });
-  test('Someday', { todo: true }, async (t) => t.fail());
   test('Later', { skip: true }, async (t) => t.fail());
   test.skip('Much later', async (t) => t.fail());`;
 
-const idsOfTestsThatRun = ['throws', 'secret', 'provoked', 'bonus', 'someday'];
+const idsOfTestsThatRun = ['throws', 'secret', 'provoked', 'bonus'];
 const idsOfSkippedTests = ['later', 'much-later'];
 const onePointEach = Object.fromEntries(
   [...idsOfTestsThatRun, ...idsOfSkippedTests].map((id) => [id, 1]),
@@ -71,7 +71,7 @@ const headerForTape = `const test = require(${JSON.stringify(require.resolve('ta
 const cwd = createFolderWith({
   'class/cy.ts': electedByHalf,
   'course/course.json': '{ "seed": 409, "hidden": ["03-voting/secret", "03-voting/much-later"] }',
-  'course/points.json': JSON.stringify({ '03-voting': onePointEach }),
+  'course/points.json': JSON.stringify({ '03-voting': { safety: 0, ...onePointEach } }),
   'course/03-voting/course.js': `${headerForGrader}\n${tests}`,
   'course/03-voting/plain.js': `${headerForTape}\n${tests}`,
   'nobody.js': `${headerForTape}\n${manualExample}`,
@@ -86,66 +86,46 @@ const runTape = (file, env = {}) =>
     encoding: 'utf8',
   });
 
-/**
- * Lists the titles in sentences of either form:
- *   The test "Throws" passes, even though its run violates "…".
- *   The submission passes the test "Voting: Throws", even though it violates "…" during that test.
- */
-function listPassesWithViolation(output) {
-  const sentences = output.matchAll(/"(?:Voting: )?(\w+)"[^"\n]*even though .* violates "/g);
-  return [...sentences].map(([, title]) => title);
-}
-
 const courseFlags = ['--chapter', '3', '--course', 'course'];
 
-test('our `test` command and tape both name each test that passes despite a violation', async (t) => {
-  const byOurCommand = runCliIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']);
-  const byTape = runTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' });
+test('`test` fails a todo, and each caught violation that our solution does not share', async (t) => {
+  const { status, stdout } = runCliIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']);
 
-  for (const { status, stdout } of [byOurCommand, byTape]) {
-    t.equal(status, 0);
-    t.deepEqual(listPassesWithViolation(stdout), ['Throws', 'Secret', 'Provoked', 'Bonus']);
-  }
+  // "# Bonus", and in the next line "not ok 3 …"
+  const failed = [...stdout.matchAll(/^# (\w+)\nnot ok /gm)].map(([, title]) => title);
+  t.equal(status, 1);
+  t.deepEqual(failed, ['Bonus', 'Throws', 'Secret']);
 });
 
-test('grading one file gives full points, and names the doubtful tests on stderr', async (t) => {
+test('`test` passes our solution, although a test provokes a violation', async (t) => {
+  t.equal(runCliIn(cwd, ['test', 'course/03-voting/course.js']).status, 0);
+});
+
+test('`grade` fails the same tests, and names no hidden one', async (t) => {
   const { stdout, stderr } = runCliIn(cwd, ['grade', 'class/cy.ts', ...courseFlags]);
 
-  t.match(stdout, /5 of 5 points/, 'one point for each test that is not skipped');
-  // Provoked and Someday are not named, because our solution does the same in them.
-  t.deepEqual(listPassesWithViolation(stderr), ['Throws']);
-  const failedTodos = stderr.match(/The submission fails the test "[^"]*"/g);
-  t.deepEqual(failedTodos, ['The submission fails the test "Voting: Bonus"']);
-  t.doesNotMatch(stdout + stderr, /secret|much.later/i, 'no hidden test is named');
+  t.match(stdout, /1 of 4 points/, 'only Provoked earns its point');
+  for (const title of ['Throws', 'Hidden test 1', 'Bonus']) t.match(stdout, RegExp(`✗ .*${title}`));
+  t.doesNotMatch(stdout + stderr, /secret|much.later/i);
 });
 
-test("grading a class names a doubtful hidden test, but not in the student's files", async (t) => {
-  const { stdout } = runCliIn(cwd, ['grade', 'class', '--all', ...courseFlags, '--out', 'out']);
+test('under tape, a comment names each test that passes despite a violation', async (t) => {
+  const { stdout } = runTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' });
 
-  // 'cy: The submission passes the test "Voting: Secret", even though it violates …'
-  t.match(stdout, /"Voting:\s+Secret",\s+even\s+though/);
-
-  // Cy's files are named cy.<extension>, or are in a folder named cy.
-  const filesOfCy = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
-    .filter((each) => each.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name))
-    .filter((path) => /[\\/]cy\b/.test(path));
-  t.ok(filesOfCy.length > 0);
-  for (const file of filesOfCy) {
-    t.doesNotMatch(readFileSync(file, 'utf8'), /Secret|even though it violates/, file);
-  }
+  // # The test "Throws" passes, even though its run violates "…".
+  const named = [...stdout.matchAll(/"(\w+)" passes, even though/g)].map(([, title]) => title);
+  t.deepEqual(named, ['Throws', 'Secret', 'Provoked', 'Bonus']);
 });
 
 test('a course with skipped tests loads with warnings, and without their points', async (t) => {
   const { points, warnings } = await loadCourse(join(cwd, 'course'), [chapterNamed('03-voting')]);
 
-  t.deepEqual([...points.chapters.get('03-voting').keys()], idsOfTestsThatRun);
+  t.deepEqual([...points.chapters.get('03-voting').keys()], ['safety', ...idsOfTestsThatRun]);
   // The test 03-voting/later is skipped, so its points are not included in the total.
   // A hidden test of 03-voting is skipped, so …
-  // The test 03-voting/someday is marked `todo`, so students get its points even if they fail it.
   t.match(
     warnings.join('\n'),
-    /^The test 03-voting\/later is skipped.*\nA hidden test .* is skipped[^]*\nThe test 03-voting\/someday is marked `todo`/,
+    /^The test 03-voting\/later is skipped.*\nA hidden test .* is skipped/,
   );
 });
 
