@@ -1,7 +1,7 @@
 // Guards tape's tests, so that a test that throws or never ends fails alone, and the others go on.
 //
-// It also keeps a test from hiding a failure. A failing `todo` counts like any other failure. A late
-// event, which is an assertion or an error after its top-level test has ended, goes to `onLate`.
+// It also keeps a test from hiding a failure. A failing `todo` counts like any other failure. A
+// late event, an assertion or an error after its top-level test has ended, goes to `onLate`.
 
 import type { Test, TestCase } from 'tape';
 import type { BackgroundWork } from './background.ts';

@@ -20,7 +20,7 @@ export interface ExecutedTest {
   readonly code: string;
   /** The first failed assertion that counts. */
   failed?: FailedAssertion;
-  /** A mistake in the test itself, such as a late assertion, and how to fix it. It fails the test. */
+  /** A mistake in the test itself, such as a late assertion, with its fix. It fails the test. */
   fault?: string;
   /**
    * The errors that its runs threw, by the violated property: a safety property, or that no node
