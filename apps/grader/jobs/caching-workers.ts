@@ -41,8 +41,7 @@ export class CachingWorkers extends Workers {
     const key = computeCacheKey(job);
     if (key === undefined) return super.run(job, observer);
 
-    // A job runs alone to find out how long it takes right now, which no stored result can tell.
-    const cached = job.isAlone ? undefined : this.cache.get(key);
+    const cached = this.findCached(job, key);
     const lacksNotifications = isObserved && !cached?.wasObserved;
     if (cached && !lacksNotifications && this.hasRunsFor(job, cached)) {
       for (const notify of cached.notifications) notify(observer);
@@ -73,6 +72,11 @@ export class CachingWorkers extends Workers {
       this.cache.set(key, { result, notifications, wasObserved: isObserved, runs: job.runs });
     }
     return result;
+  }
+
+  /** A job runs alone to find out how long it takes right now, which no stored result can tell. */
+  private findCached({ isAlone }: GradingJob, key: string): CacheEntry | undefined {
+    return isAlone ? undefined : this.cache.get(key);
   }
 
   /** Whether the commands in a cached failure would still open that failure's runs. */

@@ -1,6 +1,6 @@
-// A program may time out because it is slow, or because this computer is. To tell which, the grader
-// runs our starter, the nearly blank node from which the capstone begins, which does almost no work.
-// This file prepares the starter to run in the same way as the program that has timed out.
+// A program may time out because it is slow, or because this computer is. To tell which, the
+// grader runs our starter, the nearly blank node from which the capstone begins. This file prepares
+// the starter to run in the same way as the program that has timed out.
 
 import { join } from 'node:path';
 import { chapter as roles } from '../../../chapters/01-roles/teaching/chapter.ts';
@@ -43,7 +43,11 @@ export async function openStarterLike(
     { file, enclosingFolders: [], path: [name] },
     name,
   );
-  return { program: { ...program, maxBuildSeconds: submitted.maxBuildSeconds }, close };
+  const { maxBuildSeconds } = submitted;
+  return {
+    program: { ...program, ...(maxBuildSeconds !== undefined && { maxBuildSeconds }) },
+    close,
+  };
 }
 
 function readStarter(name: string): string {
