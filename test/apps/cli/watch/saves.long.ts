@@ -92,8 +92,8 @@ test('in a checkout, watch notices edits to the points, our library, and an impo
   const { until } = startWatchIn(t, checkout, ['1'], {}, join(checkout, 'bin/raft-notebook.js'));
   await until('is solved');
 
-  // Chapter 1's other tests are worth 10 points together.
-  edit('chapters/points.json', '"safety": 10', '"safety": 90');
+  // Chapter 1's other tests are worth 15 points together.
+  edit('chapters/points.json', '"safety": 5', '"safety": 85');
   await until('100 of 100 points');
 
   // The exercise's state lacks this new field.
