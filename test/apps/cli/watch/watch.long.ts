@@ -76,12 +76,6 @@ const cases = [
     smokeTestSays: /exercise\.ts:\d+.*\n> *\d+ │ +throw/s,
   },
   {
-    label: 'an unfinished exercise',
-    chapter: voting,
-    text: votingWith("todo('grant-vote');"),
-    smokeTestSays: nothing,
-  },
-  {
     label: 'an endless loop',
     chapter: roles,
     text: endlessLoop,
@@ -102,6 +96,17 @@ for (const { label, chapter, text, smokeTestSays } of cases) {
     t.match(smokeTestOutputs.at(-1), smokeTestSays);
   });
 }
+
+test('an unfinished exercise gets no smoke test, only the result that grade gives', async (t) => {
+  const text = votingWith("todo('grant-vote');");
+  const smokeTests = [];
+  const onSmokeTest = (smokeTest) => smokeTests.push(smokeTest);
+
+  const resultsOfWatch = await gradeLikeWatch(voting, text, { onSmokeTest });
+
+  t.deepEqual(resultsOfWatch, await grade(voting, text));
+  t.deepEqual(smokeTests, [], 'runs that stop at a todo prove nothing');
+});
 
 test('a canceled grading has no result, and the next one is not affected', async (t) => {
   // This imitates a save right after the smoke test.
