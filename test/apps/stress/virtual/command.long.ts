@@ -139,7 +139,8 @@ test(
 
     const { code, says } = await runStress(t, [testLabFolder, ...flags], env);
 
-    t.equal(code, 0, says);
+    t.match(says, /The answers to clients were linearizable/, 'the lab runs');
+    t.equal(code, 2, 'a single node sends no messages, so no message rule can be checked');
     t.match(
       says,
       /needs Go 1\.22 or later, but you have Go 1\.21\. Falling back to a single run in real time/,
