@@ -101,8 +101,8 @@ test('a wrong majority function costs no points, but the exercise is not solved 
   // "30 of 30 points\n\n✗ Not solved yet. In a cluster of 2 nodes, … The result is also wrong for
   // clusters of 4 and 6 nodes. … export const majority = …"
   t.match(watch.stdout, /30 of 30 points\s+✗ Not solved yet.*4 and 6 nodes.*const majority/s);
-  // "7 of 7\n   ✗ Not solved yet. In a cluster of 2 nodes, majority(me) returns 1.5, …"
-  t.match(progress.stdout, /7 of 7\n +✗ Not solved yet.*1\.5/);
+  // "14 of 14\n   ✗ Not solved yet. In a cluster of 2 nodes, majority(me) returns 1.5, …"
+  t.match(progress.stdout, /14 of 14\n +✗ Not solved yet.*1\.5/);
   // "03-voting: 30 of 30 points … Note: In a cluster of 2 nodes, majority(me) returns 1.5, …"
   t.match(grade.stdout, /30 of 30 points.*Note: In a cluster of 2 nodes/s);
   t.end();
