@@ -11,7 +11,7 @@ import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
 import type { Diagnosis } from './diagnose/diagnose.ts';
 import { diagnoseWorstFailure } from './diagnose/diagnose.ts';
 import type { AttackOutcome } from './judge/attacks.ts';
-import { judgeAttacks } from './judge/attacks.ts';
+import { canBeAttacked, judgeAttacks } from './judge/attacks.ts';
 import type { JudgeOptions } from './judge/judge.ts';
 import { computeVerdict } from './judge/judge.ts';
 import type { Verdict } from './judge/verdict.ts';
@@ -80,7 +80,8 @@ export function assessNode(
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
   const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
-  const judged = { ...options, assignment, node, verdict, outcomes: attacks };
+  const wasAttacked = attacks.length > 0 || (isFullGrading && canBeAttacked(node));
+  const judged = { ...options, assignment, node, verdict, wasAttacked, outcomes: attacks };
   const isUnfinished = listUnwrittenRules(judged).length > 0;
 
   function buildResults(diagnosed: ResultContext): readonly UnscoredResult[] {

@@ -127,8 +127,9 @@ test('a todo that nothing reaches costs no points', (t) => {
   t.end();
 });
 
-test('a node that is not attacked earns the attacks with safety, and its goals as run', (t) => {
-  const gradeUnattacked = (node) => assessNode(voting, node, 1, { attacks: [] }).unexplained();
+test('a node in another language earns the attacks with safety, and its goals as run', (t) => {
+  const gradeUnattacked = (node) =>
+    assessNode(voting, { ...node, isExternal: true }, 1).unexplained();
 
   const ofSafeNode = gradeUnattacked(voting.node);
   const ofUnsafeNode = gradeUnattacked(votesTwice);
