@@ -9,7 +9,11 @@ import { exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts'
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines, listGaps } from '../../../lib/exercise/gaps.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
-import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
+import {
+  listImportedPaths,
+  looksLikeNode,
+  parseModuleOutline,
+} from '../../../lib/exercise/module-outline.ts';
 import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { createSideFolderMatcher } from '../../../lib/student-code/side-folders.ts';
 import type { AssignedFile, CandidateFile, ChosenFile } from './choose-file.ts';
@@ -92,10 +96,15 @@ function listPossibleScripts(
   });
 }
 
-/** Chapter 13's exercise only edits an earlier node, with the functions of lib/rules/node.ts. */
+/**
+ * Chapter 13's exercise only edits an earlier node, with the functions of lib/rules/node.ts. A
+ * helper may import the types from there.
+ */
 const looksLikeExercise = (text: string) =>
   looksLikeNode(text) ||
-  listImportedPaths(text).some((path) => stemOf(path).endsWith('/rules/node'));
+  [...parseModuleOutline(text).imports.values()].some(({ from = '' }) =>
+    stemOf(from).endsWith('/rules/node'),
+  );
 
 function isUntouchedExercise(chapter: Chapter, text: string): boolean {
   const code = normalizeCode(text);

@@ -21,7 +21,7 @@ export interface CandidateFile {
 
 export interface ChosenFile {
   readonly found: LocatedFile;
-  /** The other candidates with different work in them. A grade is doubtful if one earns more. */
+  /** The other candidates that may hold different work. A grade is doubtful if one earns more. */
   readonly rivals: readonly LocatedFile[];
   /** The rivals that have as good a claim as `found`. If there are any, no file counts. */
   readonly tied: readonly LocatedFile[];
@@ -96,15 +96,21 @@ export function chooseAmong(
   const [chosen] = remaining;
   if (!chosen) return undefined;
 
-  const rivals = begun.filter((each) => each !== chosen && !haveSameWork(each, chosen));
+  // In another folder, even the same text may import other helpers, and so earn more.
+  const differs = (each: CandidateFile) => !haveSameText(each, chosen);
+  const rivals = begun.filter((each) => differs(each) || folderOf(each) !== folderOf(chosen));
   return {
     found: chosen.found,
     rivals: rivals.map(({ found }) => found),
-    tied: rivals.filter((each) => remaining.includes(each)).map(({ found }) => found),
+    tied: rivals
+      .filter((each) => remaining.includes(each) && differs(each))
+      .map(({ found }) => found),
   };
 }
 
-const haveSameWork = (one: CandidateFile, other: CandidateFile) =>
+const folderOf = ({ found }: CandidateFile) => found.path.slice(0, -1).join('/');
+
+const haveSameText = (one: CandidateFile, other: CandidateFile) =>
   one.text === other.text && one.isUnreadable === other.isUnreadable;
 
 /**

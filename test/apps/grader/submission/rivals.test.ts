@@ -72,6 +72,17 @@ test('the cell is empty if files tie or another earns more, and otherwise has th
       'a better helper',
       { 'exercise.ts': importing('./a.ts'), 'a.ts': '// earns 1', 'a (1).ts': '// earns 4' },
     ],
+    [
+      null,
+      'the same exercise beside a better helper',
+      {
+        'v1/exercise.ts': importing('./a.ts'),
+        'v1/a.ts': '// earns 1',
+        'v2/exercise.ts': importing('./a.ts'),
+        'v2/a.ts': '// earns 4',
+      },
+    ],
+    [2, 'equal folders', { 'v1/exercise.ts': earning(2), 'v2/exercise.ts': earning(2) }],
   ];
 
   for (const [expected, label, files] of cases) {
@@ -142,15 +153,17 @@ test('the last submission counts even if it earns less, unless it has only a hel
   const onTime = createFolderWith({
     'ada_4001_90001_exercise.ts': earning(4),
     'bob_4002_90002_exercise.ts': earning(4),
+    'eve_4003_90003_exercise.ts': earning(4),
   });
   const late = createFolderWith({
     'ada_LATE_4001_90011_helpers.ts': 'export const debug = true;',
     'bob_LATE_4002_90012_mine.ts': earning(1),
+    'eve_LATE_4003_90013_helpers.ts': "import type { RuleNode } from '../../lib/rules/node.ts';",
   });
 
   const { points, text } = await gradeClass([onTime, late]);
 
-  t.deepEqual(points, [4, 1]);
+  t.deepEqual(points, [4, 1, 4]);
   t.match(text, /has only helpers.ts, which defines no node. That submission was skipped/);
 });
 
