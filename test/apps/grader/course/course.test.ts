@@ -481,3 +481,23 @@ longTest('a broken installation exits with code 3, and writes no score', (t) => 
   t.deepEqual([status, hasWrittenResult], [3, false]);
   t.end();
 });
+
+longTest('a timer that a failed test never cleared fails no other test', async (t) => {
+  const suite = suiteFor(
+    3,
+    `test('needs no node', async (t) => t.pass());
+    test('has a watchdog', async (t) => {
+      const watchdog = setTimeout(() => t.fail('too slow'), 600_000);
+      start('A', 'B', 'C').leader();
+      clearTimeout(watchdog);
+    });`,
+  );
+  const brokenNode = { ...voting.node, step: () => undefined };
+
+  const results = await runSuiteSource(suite, voting, brokenNode);
+
+  t.deepEqual(
+    results.map(({ status }) => status),
+    ['passed', 'failed'],
+  );
+});
