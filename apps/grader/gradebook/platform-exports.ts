@@ -153,7 +153,7 @@ export async function preparePlatformExports(
       .map(([, row]) => row.name);
     if (missingNames.length > 0) {
       adviceLines.push(
-        `These submissions are not included in the files to upload: ${missingNames.join(', ')}. Enter their points by hand ${platform.whereToEnterPoints}.`,
+        `These submissions are not included in the files to upload: ${missingNames.join(', ')}. See "Please check" above. If you don't grade them again, enter their points by hand ${platform.whereToEnterPoints}.`,
       );
     }
   }

@@ -27,6 +27,6 @@ test('a student gets a row only if they have exactly one submission, and it has 
   t.deepEqual(studentLines, ['"roe",3,"",0', '']);
   t.match(
     advice,
-    /not included in the files to upload: doe, doe, poe\. Enter their points by hand in Canvas, under Grades/,
+    /not included in the files to upload: doe, doe, poe\..* enter their points by hand in Canvas, under Grades/,
   );
 });
