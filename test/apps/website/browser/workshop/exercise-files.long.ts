@@ -100,7 +100,10 @@ visit(
 
     // Both find the forgotten vote, and count the same attacks: "6 of 7 attacks survived".
     const [, survived] = /^(\d of \d) attacks/m.exec(votingVerdict);
-    t.ok(report.includes(survived), `both count ${survived} attacks`);
+    // The report has a line for each: "✓ Voting: Survives a voter that says no (2 of 2)".
+    const attackLines = report.match(/[✓✗] Voting: Survives /g);
+    const passedCount = attackLines.filter((line) => line.startsWith('✓')).length;
+    t.equal(`${passedCount} of ${attackLines.length}`, survived, 'both count the same attacks');
     t.match(votingVerdict, /Attack 1: two candidates in one term/);
     // "In step 2, C grants B its vote, but C has votedFor none."
     t.match(report, /In step \d+, ([A-E]) grants [A-E] its vote, but \1 has votedFor none/);
