@@ -64,7 +64,7 @@ test('if a leader backs off too slowly, the drawing has the nextIndex of the sto
   const screen = await drawLostAttack(backoff, { attack: 2 });
 
   // The story has "so A tries index 9 next", and B's row in the drawing ends in "A’s nextIndex 9".
-  t.match(screen, /index 9 next.*You must still fix it to solve the chapter.*A’s nextIndex 9/);
+  t.match(screen, /index 9 next.*fails until you fix it.*A’s nextIndex 9/);
 });
 
 test('if two logs diverge within a term, the story says so before the rejection', async (t) => {

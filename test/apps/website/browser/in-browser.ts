@@ -295,7 +295,8 @@ export async function listOutOfSight(...parts: Locator[]): Promise<string[]> {
 
   const hidden = [];
   for (const part of parts) {
-    const box = await part.boundingBox();
+    // A part has no box if the page redraws it between finding and measuring it.
+    const box = (await part.boundingBox()) ?? (await part.boundingBox());
     const isSeen =
       box &&
       box.y >= minTopPx &&
