@@ -5,21 +5,10 @@
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { computeScore } from '../../../lib/grader/report/report.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { formatFileList } from '../intake/choose-file.ts';
 import type { LocatedFile } from '../intake/contents.ts';
 import { DoubtfulChoiceError, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
-import type { Submission } from './submissions.ts';
-
-export interface Rival {
-  readonly found: LocatedFile;
-  /** The file that counts in its place. */
-  readonly counted: LocatedFile;
-  /** What the two are compared on: one chapter, or all stages of the capstone. */
-  readonly assignments: readonly Assignment[];
-  /** Opens the submission that there would be for these assignments if the rival counted. */
-  readonly open: () => Promise<Submission>;
-}
+import type { Rival, Submission } from './submissions.ts';
 
 /** For each file that counts, a submission costs at most this many more gradings. */
 const maxRivals = 5;

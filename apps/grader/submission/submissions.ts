@@ -27,7 +27,6 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { confineProgram } from './process-limits.ts';
-import type { Rival } from './rivals.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import { assertNotTied } from '../intake/choose-file.ts';
 import {
@@ -81,6 +80,17 @@ export interface Submission {
    * folder.
    */
   readonly close?: () => Promise<void>;
+}
+
+/** Another version of the work in a submission, which may earn more than the one that counts. */
+export interface Rival {
+  readonly found: LocatedFile;
+  /** The file that counts in its place. */
+  readonly counted: LocatedFile;
+  /** What the two are compared on: one chapter, or all stages of the capstone. */
+  readonly assignments: readonly Assignment[];
+  /** Opens the submission that there would be for these assignments if the rival counted. */
+  readonly open: () => Promise<Submission>;
 }
 
 /** What is to be graded. */
