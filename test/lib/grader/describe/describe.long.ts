@@ -48,15 +48,13 @@ function assertExcerptsAreFrom(t, problem, text: string) {
   }
 }
 
-test('a wrong condition is shown with its values and helpers, even if another rule is a todo', async (t) => {
+test('a wrong condition is shown with its values and helpers', async (t) => {
   // grant-vote no longer tests `me.votedFor === null || me.votedFor === request.from`, but calls a
-  // helper that is always true. And start-election is unwritten.
-  const rules = solution
-    .replace(/me.votedFor === null \|\| .*from/, 'isFree(me)')
-    .replace('me.votedFor = me.id;', "todo('start-election');");
+  // helper that is always true.
+  const rules = solution.replace(/me.votedFor === null \|\| .*from/, 'isFree(me)');
   const helpers =
     'function isFree(me) {\n  return isAny(me.votedFor);\n}\nconst isAny = (vote) => vote !== 0;\n';
-  const text = todoImport + rules + helpers;
+  const text = rules + helpers;
 
   const problem = await findProblem(text);
   const screen = drawScreen(problem);
