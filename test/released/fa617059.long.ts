@@ -90,9 +90,9 @@ test('the blank exercise of chapter 13 loads, and is graded as unfinished', asyn
 
   const { text } = await gradeBriefly(file, '--chapter', '13', '--seed', '1', '--skip-types');
 
-  // "0 of 150 points: 0 passed, 24 failed, 0 never ran."
+  // "0 of 150 points: 0 passed, 29 failed, 0 never ran."
   t.match(text, /^0 of \d+ points/m);
-  t.match(text, /The rule begin-read-round is still to be written/);
+  t.match(text, /Not written yet: .*begin-read-round/);
 });
 
 test('the solved exercise of chapter 13 takes the same steps as in that release', async (t) => {

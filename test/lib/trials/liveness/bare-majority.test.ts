@@ -107,7 +107,8 @@ function buildMiscountingNode(chapter, ruleName, { size, offBy }) {
 function gradeQuorums(chapter, node) {
   const probesQuorums = ({ script }) => /-quorums$|^reads-at-old-leader$/.test(script.name);
   const results = gradeByRuns(chapter, node, probesQuorums).unexplained();
-  const failures = results.filter((result) => !isPassed(result));
+  // The attacks are not among these runs.
+  const failures = results.filter((result) => !isPassed(result) && result.section !== 'attacks');
   return failures.map(({ id }) => id.split('/')[1]).join(' ');
 }
 
