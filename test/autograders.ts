@@ -36,10 +36,12 @@ const [githubWorkflow] = readCodeBlocks('yaml');
 /** What chapter 3, which all the recipes grade, is worth. */
 const maxPoints = 35;
 
-const hiddenSuite = `import test from 'tape';
-import { underTest } from 'raft-notebook';
-const { start } = underTest(3);
-test('secret', async (t) => t.ok(start('A', 'B', 'C').leader()));`;
+const hiddenSuite = [
+  "import test from 'tape';",
+  "import { underTest } from 'raft-notebook';",
+  'const { start } = underTest(3);',
+  "test('secret', async (t) => t.ok(start('A', 'B', 'C').leader()));",
+].join('\n');
 
 const readJson = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 

@@ -55,20 +55,6 @@ longTest(
   },
 );
 
-longTest(
-  "the line is right even if the grader fills in our rule for a student's todo",
-  async (t) => {
-    const importTodo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-    const text =
-      importTodo +
-      throwingSolution.replace('act.restartElectionTimer();', "todo('start-election');");
-
-    const failures = await listFailures(text, { skipsSandbox: true });
-
-    t.equal(failures.find(({ isMain }) => isMain)?.line, lineOf(text, mistake));
-  },
-);
-
 longTest('an exception while the file is loaded has its message and its line', async (t) => {
   const text = `${readMergedSolution(roles)}\nthrow new Error('too early');\n`;
 

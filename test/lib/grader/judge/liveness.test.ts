@@ -31,9 +31,9 @@ longTest('a node that throws in every election after the first fails paper and s
   const { failed, points, maxPoints } = graded({ chapter: '03-voting', node });
 
   t.deepEqual(failed.slice(-2), ['paper', 'safety']);
-  // Its other rules survive all 7 attacks (scripted runs against one rule each). That earns 7/8 of
-  // the 15 points outside safety: 13.125, less a little for rounding each test's points down.
-  t.deepEqual([points, maxPoints], [13.11, 30]);
+  // Its other rules survive all 7 attacks (scripted runs against one rule each). That earns 12
+  // points, and the first goal, which needs only one election, earns 3.
+  t.deepEqual([points, maxPoints], [15, 30]);
   t.end();
 });
 
