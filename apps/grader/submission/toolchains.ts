@@ -10,7 +10,7 @@ export const executableName = (name: string): string =>
   process.platform === 'win32' ? `${name}.exe` : name;
 
 /** Runs a command, and returns the lines of its output, or none if it fails. */
-const readOutputLines = (command: string, ...args: string[]): string[] => {
+export const readOutputLines = (command: string, ...args: string[]): string[] => {
   const env = { ...process.env, PYTHONIOENCODING: 'utf-8' };
   const { status, stdout } = spawnSync(command, args, { encoding: 'utf8', env });
   return status === 0 ? stdout.trim().split(/\r?\n/) : [];

@@ -11,9 +11,11 @@ import { quoteForShell } from '../../terminal/format-command.ts';
 /** ASCII's record separator, which JSON never contains. */
 export const restartLoopMarker = '\x1e';
 
+export const pythonRestartScript = join(packageRoot, 'lib/grader/child-process/start-over.py');
+
 /** Python is slow to start, so its loop forks instead. Both arguments go to the shell as is. */
 export const buildPythonRestartLoop = (python: string, file: string): string =>
-  `${python} ${quoteForShell(join(packageRoot, 'lib/grader/child-process/start-over.py'))} ${file}`;
+  `${python} ${quoteForShell(pythonRestartScript)} ${file}`;
 
 /**
  * The loop for a compiled program, which a shell starts much faster than Node.js can. The inner

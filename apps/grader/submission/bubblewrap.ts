@@ -1,0 +1,109 @@
+// Runs commands in a sandbox that the system's bubblewrap (`bwrap`) makes. Inside, there are the
+// system's and the toolchain's files, read-only, and the folders that the caller names. There is no
+// network, no capability, and no process from outside. We need no option that version 0.4 lacks.
+
+import { spawnSync } from 'node:child_process';
+import { homedir, tmpdir } from 'node:os';
+import { packageRoot } from '../../../lib/files/root.ts';
+import { pythonRestartScript } from '../../../lib/grader/child-process/start-over.ts';
+import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { listSystemPaths, planMounts } from './confine/mounts.ts';
+import type { Toolchain } from './confine/toolchain-files.ts';
+import { findExecutable, findToolchain } from './confine/toolchain-files.ts';
+import { readOutputLines } from './toolchains.ts';
+
+export interface Sandbox {
+  /** What a program must not see, even if it lies inside a mounted folder. */
+  readonly hiddenPaths: readonly string[];
+}
+
+export interface SandboxContents {
+  readonly toolchain: Toolchain;
+  /** The program must be unable to replace these, so none may lie inside another. */
+  readonly writableFolders?: readonly string[];
+  readonly workingFolder?: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** The size of /tmp and of /dev/shm, which are in memory. Each process of a node has its own. */
+const memoryFolderBytes = 100 * 2 ** 20;
+
+let sizeOptions: string[] | undefined;
+
+/** Bubblewrap can limit the size of a folder since version 0.7. */
+function findSizeOptions(bwrap: string): string[] {
+  sizeOptions ??= readOutputLines(bwrap, '--help').some((line) => line.includes('--size '))
+    ? ['--size', String(memoryFolderBytes)]
+    : [];
+  return sizeOptions;
+}
+
+/**
+ * Returns `bwrap` and its options, to be followed by `--` and a command. Bubblewrap passes on the
+ * variables that it was started with, so start it without the grader's.
+ */
+export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: Sandbox): string[] {
+  const { toolchain, writableFolders = [], workingFolder = '/', env } = contents;
+  const bwrap = findExecutable('bwrap') ?? 'bwrap';
+  const { options, covers } = planMounts(
+    [...listSystemPaths(), ...toolchain.paths, pythonRestartScript],
+    [...hiddenPaths, homedir(), tmpdir(), packageRoot],
+  );
+  const { LD_LIBRARY_PATH = '' } = process.env;
+  const variables = Object.entries({ PATH: toolchain.searchPath, LD_LIBRARY_PATH, ...env });
+
+  return [
+    bwrap,
+    // Root keeps its capabilities unless they are dropped, and could then undo any mount.
+    ['--unshare-all', '--cap-drop', 'ALL', '--die-with-parent'],
+    ['--proc', '/proc', '--dev', '/dev'],
+    ['/tmp', '/dev/shm'].flatMap((folder) => [...findSizeOptions(bwrap), '--tmpfs', folder]),
+    options,
+    writableFolders.flatMap((folder) => ['--bind', folder, folder]),
+    [...covers, '/proc', '/dev', '/'].flatMap((folder) => ['--remount-ro', folder]),
+    variables.flatMap(([name, value]) => ['--setenv', name, value]),
+    ['--chdir', workingFolder],
+  ].flat();
+}
+
+/** Runs a shell script in a sandbox. If that fails, returns the first line of the error. */
+export function tryInSandbox(
+  script: string,
+  toolchain: Toolchain,
+  sandbox: Sandbox,
+): string | undefined {
+  const [bwrap = '', ...options] = listSandboxWords({ toolchain }, sandbox);
+  const { status, stderr, error } = spawnSync(bwrap, [...options, '--', '/bin/sh', '-c', script], {
+    env: {},
+    encoding: 'utf8',
+  });
+  if (status === 0) return undefined;
+  return error?.message ?? (stderr.trim().split('\n')[0] || `exit code ${status}`);
+}
+
+let trial: { readonly problem: string | undefined } | undefined;
+
+/** Returns sentences that say why this computer has no sandbox, and what to do about it. */
+export function findSandboxProblem(): string | undefined {
+  trial ??= { problem: tryBubblewrap() };
+  return trial.problem;
+}
+
+function tryBubblewrap(): string | undefined {
+  if (process.platform !== 'linux') {
+    return 'The sandbox needs bubblewrap, which runs only on Linux. Grade on Linux, or in a virtual machine with Linux.';
+  }
+  if (findExecutable('bwrap') === undefined) {
+    return 'The sandbox needs bubblewrap, which is not installed. Install it, as with `sudo apt install bubblewrap`.';
+  }
+
+  const error = tryInSandbox('true', findToolchain([], []), { hiddenPaths: [] });
+  if (error === undefined) return undefined;
+  return `The sandbox needs bubblewrap, which this system or container does not let run (${error}). Allow it to create user namespaces, or grade on another computer.`;
+}
+
+/** Whether a shell in the sandbox knows a command by this name. */
+export function isCommandAvailableInSandbox(name: string, sandbox: Sandbox): boolean {
+  const toolchain = findToolchain([name], sandbox.hiddenPaths);
+  return tryInSandbox(`command -v ${quoteForShell(name)}`, toolchain, sandbox) === undefined;
+}
