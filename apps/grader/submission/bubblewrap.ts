@@ -10,7 +10,6 @@ import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { listSystemPaths, planMounts } from './confine/mounts.ts';
 import type { Toolchain } from './confine/toolchain-files.ts';
 import { findExecutable, findToolchain } from './confine/toolchain-files.ts';
-import { readOutputLines } from './toolchains.ts';
 
 export interface Sandbox {
   /** What a program must not see, even if it lies inside a mounted folder. */
@@ -30,11 +29,11 @@ const memoryFolderBytes = 100 * 2 ** 20;
 
 let sizeOptions: string[] | undefined;
 
-/** Bubblewrap can limit the size of a folder since version 0.7. */
+/** Bubblewrap can limit the size of a folder since version 0.7, unless it is setuid. */
 function findSizeOptions(bwrap: string): string[] {
-  sizeOptions ??= readOutputLines(bwrap, '--help').some((line) => line.includes('--size '))
-    ? ['--size', String(memoryFolderBytes)]
-    : [];
+  const options = ['--size', String(memoryFolderBytes)];
+  const args = ['--ro-bind', '/', '/', ...options, '--tmpfs', '/tmp', '--', '/bin/sh', '-c', ':'];
+  sizeOptions ??= spawnSync(bwrap, args).status === 0 ? options : [];
   return sizeOptions;
 }
 

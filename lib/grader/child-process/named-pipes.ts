@@ -58,13 +58,16 @@ export class NamedPipes implements Pipes {
       openSync(errors, 'a'),
       openSync(alive, 'r'),
     ];
-    spawn('sh', ['-c', killOnClosePrefix + command], {
+    const child = spawn('sh', ['-c', killOnClosePrefix + command], {
       cwd: folder,
       env,
       // The program gets its own process group, which is what `kill -9 0` kills.
       detached: true,
       stdio: childDescriptors,
-    }).unref();
+    });
+    child.unref();
+    // A program can make its own folder unusable. A failed start shows as the end of its output.
+    child.on('error', () => undefined);
 
     // The program has inherited its descriptors, and open files outlive their names.
     childDescriptors.forEach(closeSync);

@@ -12,7 +12,7 @@ import { copyStandardCache } from './go-cache.ts';
 import { markerVariable } from './temporary-folder.ts';
 import { findExecutable, findToolchain } from './toolchain-files.ts';
 
-/** Scripts for a shell. `loop` is a variant of `command` that restarts the program after a crash. */
+/** Scripts for a shell. `loop` is like `command`, but restarts the program after a crash. */
 export interface Scripts {
   readonly command: string;
   readonly loop?: string;

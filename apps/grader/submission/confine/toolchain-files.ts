@@ -5,6 +5,7 @@
 import { accessSync, constants, existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { readOutputLines } from '../toolchains.ts';
 import { isWithin, listLinksOnTheWay, toRealPath } from './mounts.ts';
 
@@ -39,7 +40,9 @@ function isExecutable(path: string): boolean {
 
 /** Any of the `names` that is no program on this computer is ignored. */
 export function findToolchain(names: readonly string[], hiddenPaths: readonly string[]): Toolchain {
-  const privatePaths = [homedir(), join(homedir(), '.local'), ...hiddenPaths].map(toRealPath);
+  const privatePaths = [homedir(), join(homedir(), '.local'), packageRoot, ...hiddenPaths].map(
+    toRealPath,
+  );
   const searchFolders = listSearchFolders();
   const paths: string[] = [];
 
