@@ -176,7 +176,11 @@ export async function gradeFile(
       import('../grader/jobs/workers.ts'),
     ]);
 
-  const scope = { chapters: listStages(against), isCapstone: against === capstone };
+  const { withSurroundings } = await import('../grader/submission/sandbox-policy.ts');
+  const privatePaths = [...withSurroundings(path), courseFolder, runsFolder].filter(
+    (each) => each !== undefined,
+  );
+  const scope = { chapters: listStages(against), isCapstone: against === capstone, privatePaths };
   const course = await loadCourse(courseFolder, scope.chapters, seed);
   const submission = await openSubmissionAtPath(path, scope);
 

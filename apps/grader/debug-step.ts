@@ -4,7 +4,8 @@
 //
 // The JSON file has the step's input (see debug/write-steps.ts). The script restarts itself under
 // `node inspect`, and stops in the student's code. Every debug.cjs that a grading has written
-// stores the path of this file, so it can't move.
+// stores the path of this file, so it can't move. The same goes for ask.cjs, which only asks
+// whether to trust a Python or Go program.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -69,6 +70,12 @@ async function askForTrust(program: string): Promise<boolean> {
 function refuse(message: string): void {
   console.error(message);
   process.exitCode = 2;
+}
+
+/** The debuggers of Python and Go can't ask, so their command begins with this question. */
+export async function confirmTrust(): Promise<void> {
+  const [, , program = ''] = process.argv;
+  if (!(await askForTrust(program))) refuse(`The file ${program} was not run.`);
 }
 
 export async function debugStep(options: DebugStepOptions): Promise<void> {

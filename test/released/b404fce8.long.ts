@@ -107,7 +107,8 @@ test('a submission keeps its hash, although its program has written a file into 
     'ada/log.txt': 'again\n',
   });
 
-  const { row } = continueGrading(t, 'exec-class', download, '--exec', 'sh node.sh');
+  const flags = ['--exec', 'sh node.sh', '--allow-unsandboxed'];
+  const { row } = continueGrading(t, 'exec-class', download, ...flags);
 
   t.equal(row.contentHash, releasedRow.contentHash);
   t.end();

@@ -19,7 +19,7 @@ import type { Workers } from '../../grader/jobs/workers.ts';
 import type { RawGradeFlags } from './run-grade.ts';
 
 export const allowUnsandboxedHelp =
-  'allow a Python or Go program in a submission to run outside the sandbox, with all of your permissions';
+  'run a Python or Go program in a submission outside the sandbox, with all of your permissions';
 
 /**
  * The command passes its result to `onOutcome`. It starts and stops worker threads of its own,
@@ -57,10 +57,10 @@ export const createGradeCommand = (
         'grade our solution instead of a file, to preview a grade report',
       ).conflicts(['all', 'continue', 'exec', 'build', 'allowUnsandboxed']),
     )
-    .option('--allow-unsandboxed', allowUnsandboxedHelp)
+    .option('--allow-unsandboxed', `${allowUnsandboxedHelp}; also applies to \`--exec\``)
     .option(
       '--exec <command>',
-      "grade a program written in any language; <command> starts the program, and runs in the program's folder",
+      "grade a program written in any language; <command> starts the program, and runs in the program's folder; with `--all` or `--course`, a submission runs in a sandbox, in a copy of its folder",
     )
     .option('--build <command>', 'run <command> first to compile the program')
     .addOption(

@@ -39,6 +39,12 @@ import { SubmissionRefusedError, NotRunError } from '../../grader/intake/items.t
 import { buildReferenceSubmission } from '../../grader/submission/reference-solution.ts';
 import type { ProgramCommands, ProgramFlags } from '../../grader/submission/programs.ts';
 import { parseProgramCommands, openProgramAtPath } from '../../grader/submission/programs.ts';
+import type { SandboxPolicy } from '../../grader/submission/sandbox-policy.ts';
+import { withSurroundings } from '../../grader/submission/sandbox-policy.ts';
+import {
+  assertCommandsFitSandbox,
+  assertSomeProgramStarts,
+} from '../../grader/submission/sandbox-trial.ts';
 import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
 import { findDebuggableFile } from '../../grader/submission/single-file.ts';
 import {
@@ -97,10 +103,28 @@ async function gradeChoice(
 
   if (choice.path !== undefined) rejectOverlookedCourse(flags);
   const path = choice.path ?? requireDefaultPath(choice.asked, flags);
-  const target = { path, commands: parseProgramCommands(flags, choice.asked) };
-  return flags.all
-    ? gradeClass(target, choice, flags, workers)
-    : gradeOneSubmission(target, choice, flags, workers);
+  const commands = parseProgramCommands(flags, choice.asked);
+  const asked = { ...choice.asked, ...chooseSandboxPolicy([path, ...choice.laterPaths], flags) };
+  if (commands && asked.sandboxesCommands) assertCommandsFitSandbox(commands, asked);
+
+  const grade = flags.all ? gradeClass : gradeOneSubmission;
+  return grade({ path, commands }, { ...choice, asked }, flags, workers);
+}
+
+function chooseSandboxPolicy(paths: readonly string[], flags: Flags): SandboxPolicy {
+  const { all, course, out, runs, exec, allowUnsandboxed } = flags;
+
+  // Without `--all`, the work and the results of classmates may lie beside this student's.
+  const work = all ? paths : paths.flatMap(withSurroundings);
+  const results = all ? out : dirname(defaultRunsFolder(flags));
+  const privatePaths = [...work, results, resolveInProject('graded'), course, runs];
+
+  // Without these two flags, `--exec` is how students start their own programs.
+  const isTeachers = all === true || course !== undefined;
+  return {
+    privatePaths: privatePaths.filter((path) => path !== undefined),
+    sandboxesCommands: exec !== undefined && isTeachers && !allowUnsandboxed,
+  };
 }
 
 interface Target {
@@ -165,14 +189,19 @@ async function gradeOneSubmission(
   assertOutputsReplaceable(flags, runsFolder, [path]);
 
   const scratchFolder = join(runsFolder, '.unpacked');
-  const submission = await openSubmission(target, asked, flags, scratchFolder);
+  const removeScratchFolder = () => rmSync(scratchFolder, { recursive: true, force: true });
+  const open = () => openSubmission(target, asked, flags, scratchFolder);
+  if (asked.sandboxesCommands) await assertSomeProgramStarts([open]).finally(removeScratchFolder);
+
+  const submission = await open();
   const course = await loadCourseAndWarn(flags, submission.chapters);
   assertOutputsWritable(flags, runsFolder);
 
   // `program` is the file for the debugger command that is printed with a failing run.
   const program = isForTerminal(flags) ? findDebuggableFile(path, submission, flags) : undefined;
   // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
-  const asksFirst = choice.path !== undefined && !flags.allowUnsandboxed;
+  const isSandboxed = commands ? asked.sandboxesCommands === true : !flags.allowUnsandboxed;
+  const asksFirst = choice.path !== undefined && isSandboxed;
   // The capstone's stages run in turn. Like a single exercise, they leave other threads idle.
   const gradesOneAtATime = asked.isCapstone === true || submission.exercises.size === 1;
   const report = await gradeAndCloseSubmission(submission, asked, {
@@ -184,7 +213,7 @@ async function gradeOneSubmission(
     runs: { folder: runsFolder, program, asksFirst },
     ...(isForTerminal(flags) && createFirstCrashPrinter()),
     hasSpareThread: gradesOneAtATime && computeThreadCount() > 1,
-  }).finally(() => rmSync(scratchFolder, { recursive: true, force: true }));
+  }).finally(removeScratchFolder);
 
   // `isForAuthor` means `grade capstone FILE`, whose report says what to do next.
   return publishReport(report, flags, runsFolder, (color) =>

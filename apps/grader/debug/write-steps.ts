@@ -9,7 +9,12 @@ import type { TestResult } from '../../../lib/grader/report/report.ts';
 import { resolveRuntimeFile, readPackageFile } from '../../../lib/files/root.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
-import { chooseFilesToBuild, offlineGoEnv } from '../submission/go-files.ts';
+import {
+  chooseFilesToBuild,
+  listGoBuildsToTry,
+  listGoCompanionPaths,
+  offlineGoEnv,
+} from '../submission/go-files.ts';
 import { pythonCommandNames } from '../submission/toolchains.ts';
 import type { RunOutputOptions } from './write-run.ts';
 
@@ -73,10 +78,13 @@ const delve: Debugger = {
     `dlv debug ${program} --init ${starter} -r stdin:${request}`,
 };
 
+/** Returns a script that makes this call to a function of debug-step.ts. */
+const formatScript = (call: string) =>
+  `require(${JSON.stringify(resolveRuntimeFile('apps/grader/debug-step.ts'))}).${call};\n`;
+
 const inspector: Debugger = {
   name: 'debug.cjs',
-  text: (options) =>
-    `require(${JSON.stringify(resolveRuntimeFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(options)});\n`,
+  text: (options) => formatScript(`debugStep(${JSON.stringify(options)})`),
   command: (...paths) => ['node', ...paths].join(' '),
 };
 
@@ -84,6 +92,15 @@ const debuggers: Readonly<Record<string, Debugger>> = { '.py': pdb, '.go': delve
 
 /** A path that begins with a dash would be taken for a flag. */
 const formatPathArgument = (path: string) => quoteForShell(relative('', path).replace(/^-/, './-'));
+
+/**
+ * Only a build tells for sure which Go files belong to a program. Somebody else's program must not
+ * be built outside the sandbox, so for it, we take the set that the grader tries last.
+ */
+function listSources(program: string, asksFirst: boolean | undefined): string[] {
+  if (!asksFirst) return chooseFilesToBuild(program, offlineGoEnv);
+  return listGoBuildsToTry(program, listGoCompanionPaths(program)).at(-1) ?? [program];
+}
 
 /**
  * Writes `03-voting/steps/7.json` and so on. Returns a command for each of the first two
@@ -115,14 +132,24 @@ export function writeDebugSteps(
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
   writeFileSync(join(stepsFolder, name), text({ place, asksFirst }));
 
-  const sources = chooseFilesToBuild(program, offlineGoEnv).map(formatPathArgument).join(' ');
+  // Our script for TypeScript asks by itself. Another debugger starts only after a yes to ask.cjs.
+  let question = '';
+  if (asksFirst && name !== inspector.name) {
+    const script = join(stepsFolder, 'ask.cjs');
+    writeFileSync(script, formatScript('confirmTrust()'));
+    question = `node ${formatPathArgument(script)} ${formatPathArgument(program)} && `;
+  }
+
+  const sources = listSources(program, asksFirst).map(formatPathArgument).join(' ');
   const buildCommand = (number: number) => ({
     step: number,
-    command: command(
-      formatPathArgument(join(stepsFolder, name)),
-      sources,
-      formatPathArgument(fileOf(number)),
-    ),
+    command:
+      question +
+      command(
+        formatPathArgument(join(stepsFolder, name)),
+        sources,
+        formatPathArgument(fileOf(number)),
+      ),
   });
   return {
     debug: { ...buildCommand(step), ...(other !== undefined && { other: buildCommand(other) }) },

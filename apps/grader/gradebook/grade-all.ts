@@ -8,7 +8,8 @@
 // 3. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
 // 4. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
 
-import { rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { gradeAndCloseSubmission } from '../capstone.ts';
@@ -29,6 +30,7 @@ import {
 } from '../intake/items.ts';
 import type { HashedUpload } from './latest-work.ts';
 import { openProgramInFolder } from '../submission/programs.ts';
+import { assertSomeProgramStarts } from '../submission/sandbox-trial.ts';
 import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
@@ -95,6 +97,7 @@ async function gradeIntoFolder(
   // of the last grading that was not interrupted, and so the grades that the teacher has seen.
   const plan = await planRegrading(downloads, results, batch, isContinued);
   results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
+  if (batch.asked.sandboxesCommands) await assertSomeUploadStarts(plan, batch);
 
   await results.beginGrading();
   const storedRows = await updateResults(plan, batch);
@@ -127,6 +130,26 @@ async function gradeIntoFolder(
     ok: rows.every(hasPassedAllTests),
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
+}
+
+/** Throws UsageError if the commands of `--exec` work for nobody in the sandbox. */
+async function assertSomeUploadStarts(
+  { kept, toGrade }: RegradingPlan,
+  batch: GradingBatch,
+): Promise<void> {
+  // The same commands have passed this check before, so a late program that fails is at fault.
+  if (kept.some(({ wasSandboxed }) => wasSandboxed)) return;
+
+  const scratchFolder = mkdtempSync(join(tmpdir(), 'raft-start-'));
+  // If an upload can't be opened, its row will say why.
+  const openers = toGrade.map(
+    (upload) => () => openUpload(upload, batch, scratchFolder).catch(() => undefined),
+  );
+  try {
+    await assertSomeProgramStarts(openers);
+  } finally {
+    rmSync(scratchFolder, { recursive: true, force: true });
+  }
 }
 
 /** An ungraded row has null for both counts, and must not pass. */
@@ -174,8 +197,9 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   await forEachWithProgress(toGrade, save, async (upload) => {
     const row = await gradeUpload(upload, batch, seed);
     setRow(upload, { ...row, gradingHash });
-    // `commands` come from `--exec` and `--build`, and may write into the student's folder.
-    if (batch.commands) await recordProgramWrites(upload, toGrade, results.path);
+    // Outside the sandbox, `--exec` and `--build` run in the student's folder, and may write there.
+    const runsInPlace = batch.commands && !batch.asked.sandboxesCommands;
+    if (runsInPlace) await recordProgramWrites(upload, toGrade, results.path);
   });
 
   for (const row of obsoleteRows) {
@@ -267,7 +291,8 @@ async function gradeUpload(
     const row = buildGradebookRow(name, seed, report, notes);
     // With `--exec`, the teacher's command decides what runs, so the grader has chosen no tool.
     const toolVersion = commands ? undefined : findToolVersion(submission);
-    return toolVersion ? { ...row, toolVersion } : row;
+    const wasSandboxed = [...submission.exercises.values()].some(({ sandboxing }) => sandboxing);
+    return { ...row, ...(toolVersion && { toolVersion }), ...(wasSandboxed && { wasSandboxed }) };
   } catch (error) {
     // The other students would fail in the same way.
     if (isDiskFull(error)) throw error;

@@ -10,10 +10,12 @@ import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import { hashContent } from './fingerprints.ts';
 import { restoreUploadName } from '../intake/canvas.ts';
+import type { ChosenFile } from '../intake/choose-file.ts';
 import { languageOf } from '../intake/choose-program.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 import { listSubmissionContents, unsupportedArchivePattern } from '../intake/contents.ts';
 import { NoWorkError, SubmissionRefusedError, NotRunError } from '../intake/items.ts';
+import { isScriptFileName } from '../intake/sources.ts';
 import type { StoredRow, StudentWork } from './results-folder.ts';
 import { openSubmissionInFolder } from '../submission/submissions.ts';
 import {
@@ -272,6 +274,11 @@ function mayHaveWork({ points, needsRetry, contentHash, gradingHash }: StoredRow
 
 const documentExtension = /\.(txt|md|pdf|docx?|odt|rtf|html?|png|jpe?g)$/i;
 
+/** Such a program always counts as work, so there is no need to prepare it to run. */
+async function stopAtPythonOrGo({ found }: ChosenFile): Promise<void> {
+  if (!isScriptFileName(found.file.name)) throw new NotRunError('The program was not opened.');
+}
+
 /** Says why an upload has nothing to grade, or returns undefined. It runs no student code. */
 async function explainMissingWork(
   { name, originals, folder }: StudentUpload,
@@ -300,7 +307,7 @@ async function explainMissingWork(
         : undefined;
     }
 
-    const scope = { ...asked, allowsUnsandboxed: false };
+    const scope = { ...asked, checkChoice: stopAtPythonOrGo };
     const { possibleHelper } = await openSubmissionInFolder(title, folder, scope);
     // A file such as `ada.ts` is the work whatever it holds, because it is named after its student.
     if (possibleHelper === undefined || originals.includes(possibleHelper)) return undefined;

@@ -1,6 +1,6 @@
-// The commands of `--exec` and `--build` may write into a student's folder. That changes the hash
-// of the folder, so the next grading would take it for new work. To prevent this, a file among the
-// results maps each changed hash back to the hash of the work as it was handed in.
+// Outside the sandbox, the commands of `--exec` and `--build` may write into a student's folder.
+// That changes the hash of the folder, so the next grading would take it for new work. To prevent
+// this, a file among the results maps each changed hash back to the hash of the work as handed in.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -58,6 +58,8 @@ export interface StoredRow
   readonly seenIn?: Readonly<Record<string, string>>;
   /** The version of Python or Go that the grader chose for the program, as in `Go 1.22.3`. */
   readonly toolVersion?: string;
+  /** Set if the program ran inside bubblewrap. */
+  readonly wasSandboxed?: true;
   /** Set if there is no result through no fault of the student, so that a retry may succeed. */
   readonly needsRetry?: true;
   /** The title of the points column in the file for Canvas. */

@@ -163,7 +163,7 @@ async function gradeProcess(
 ): Promise<JobResult> {
   const node = await loadSubmittedNode(program);
   try {
-    const runner = createProcessRunner(node, program);
+    const runner = createProcessRunner(node, program, base.job.copyForHidden);
     const { results, passed } = await runSmokeTestAndRubric({ ...base, runner }, notify);
     const crash = node instanceof ProcessNode ? node.crash : undefined;
     if (!crash) return { results, passed };

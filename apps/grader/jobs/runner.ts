@@ -21,6 +21,7 @@ import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import { bundleWithSourceMap, bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
+import { loadSubmittedNode } from '../submission/load.ts';
 import type { StepWatchdog } from './step-watchdog.ts';
 
 export interface NodeRunner {
@@ -50,12 +51,19 @@ export interface NodeRunner {
   printer(): Promise<PrintCapturer | undefined>;
 }
 
-/** Starting a program takes long, so all work shares one node and its cached answers. */
-export const createProcessRunner = (node: JsonNode, program: ExternalProgram): NodeRunner => ({
+/**
+ * Starting a program takes long, so all work shares one node and its cached answers. An isolated
+ * node runs the `copy`, if there is one, which still has to be built.
+ */
+export const createProcessRunner = (
+  node: JsonNode,
+  program: ExternalProgram,
+  copy?: ExternalProgram,
+): NodeRunner => ({
   fingerprint: 'process',
   use: (work) => work(node),
   fresh: () => Promise.resolve(node),
-  isolated: () => Promise.resolve(new ProcessNode(program)),
+  isolated: async () => (copy ? loadSubmittedNode(copy) : new ProcessNode(program)),
   traced: () => Promise.resolve(node),
   printed: (diagnosis) =>
     Promise.resolve(diagnosis && !node.wasTooSlow ? captureStderr(diagnosis, program) : []),

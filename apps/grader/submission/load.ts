@@ -68,25 +68,32 @@ export function mainSourceOf(
 
 /**
  * Loads the node in a file, a folder, or an archive, for a course's test suite. If the path holds
- * several, this throws a UsageError, which suggests `commandFor` each of their paths.
+ * several, this throws a UsageError, which suggests `commandFor` each of their paths. Call `close`
+ * after the last test.
  */
 export async function loadNodeForSuite(
   path: string,
   assignment: Assignment,
   commandFor: (path: string) => string,
+  privatePaths: readonly string[] = [],
 ) {
   const { openTestedSubmission } = await import('./suite-submission.ts');
-  const { exercises, title, rivalsNote } = await openTestedSubmission(
+  const { exercises, title, rivalsNote, close } = await openTestedSubmission(
     path,
-    { chapters: [assignment] },
+    { chapters: [assignment], privatePaths },
     commandFor,
   );
   const submitted = exercises.get(assignment)?.submitted;
+  const node = await requireSubmittedNode(submitted, title);
   return {
-    node: await requireSubmittedNode(submitted, title),
+    node,
     source: mainSourceOf(submitted),
     title,
     rivalsNote,
+    async close() {
+      node.stop();
+      await close?.();
+    },
   };
 }
 

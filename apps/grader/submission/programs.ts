@@ -1,6 +1,6 @@
 // Makes a submission of a program in any language, which the user starts with `--exec`, and may
 // compile with `--build`. These commands need a folder on disk to run in, so an archive is first
-// unpacked into a scratch folder.
+// unpacked into a scratch folder. In the sandbox, they run in a copy of the folder.
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -11,6 +11,8 @@ import {
   buildShellRestartLoop,
 } from '../../../lib/grader/child-process/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { confineCommands } from './process-limits.ts';
+import { buildSandbox } from './sandbox-policy.ts';
 import { isCommandInstalled, readToolVersion } from './toolchains.ts';
 import { restoreUploadName } from '../intake/canvas.ts';
 import type { LocatedFile } from '../intake/contents.ts';
@@ -26,7 +28,7 @@ import {
   SubmissionRefusedError,
 } from '../intake/items.ts';
 import { peekAtSubmittedFile } from '../intake/sources.ts';
-import type { GradingScope, Submission } from './submissions.ts';
+import type { FoundProgram, GradingScope, Submission } from './submissions.ts';
 import { formatSubmissionPath } from './submissions.ts';
 
 /** What a command line says about a program in another language. */
@@ -67,9 +69,12 @@ export function parseProgramCommands(
   };
 }
 
+/** Finds a first word without a slash. A path such as ./node is a file of the submission. */
+export const findCommandName = (command: string): string | undefined =>
+  /^[\w+-][\w.+-]*(?= |$)/.exec(command.trim())?.[0];
+
 function requireInstalled(command: string): void {
-  // This matches a first word without a slash. A path such as ./node is a file of the submission.
-  const name = /^[\w+-][\w.+-]*(?= |$)/.exec(command.trim())?.[0];
+  const name = findCommandName(command);
   if (name !== undefined && !isCommandInstalled(name)) {
     throw new UsageError(
       `The program \`${name}\` was not found on this computer, so the command \`${command}\` cannot run.`,
@@ -208,14 +213,27 @@ function countSharedFolders(files: readonly LocatedFile[]): number {
   return depth;
 }
 
-function buildSubmission(
+async function buildSubmission(
   title: string,
   folder: string,
-  { chapters }: GradingScope,
+  scope: GradingScope,
   commands: ProgramCommands,
-): Submission {
+): Promise<Submission> {
   assertSourcesDecodable(folder, commands.command);
 
-  const exercise = { submitted: { ...commands, folder: resolve(folder) }, notes: [] };
-  return { title, chapters, exercises: new Map(chapters.map((chapter) => [chapter, exercise])) };
+  const { chapters } = scope;
+  const toSubmission = (found: FoundProgram): Submission => ({
+    title,
+    chapters,
+    exercises: new Map(chapters.map((chapter) => [chapter, found])),
+  });
+  if (!scope.sandboxesCommands) {
+    return toSubmission({ submitted: { ...commands, folder: resolve(folder) }, notes: [] });
+  }
+
+  const sandbox = buildSandbox(scope);
+  const openCopy = () => confineCommands(resolve(folder), commands, sandbox);
+  const { program, close } = await openCopy();
+  const sandboxing = { sandbox, commands, openCopy };
+  return { ...toSubmission({ submitted: program, notes: [], sandboxing }), close };
 }

@@ -11,7 +11,10 @@ import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { readCapstoneStarters } from '../intake/choose-program.ts';
 import { buildSubmittedFromText } from '../intake/imports.ts';
 import type { IntakeFile } from '../intake/items.ts';
-import { confineProgram } from './process-limits.ts';
+import type { Sandbox } from './bubblewrap.ts';
+import { confineCommands, confineProgram } from './process-limits.ts';
+import type { ProgramCommands } from './programs.ts';
+import type { FoundProgram } from './submissions.ts';
 import { findFirstWord } from './toolchains.ts';
 
 /** Later chapters need fields that the starter lacks, and would end its grading before any step. */
@@ -22,17 +25,20 @@ interface OpenedStarter {
   readonly close?: () => Promise<void>;
 }
 
-export async function openStarterLike(
-  submitted: SubmittedProgram | ExternalProgram,
-): Promise<OpenedStarter> {
+export async function openStarterLike({
+  submitted,
+  sandboxing,
+}: FoundProgram): Promise<OpenedStarter> {
   if ('files' in submitted) {
     const text = readStarter('raft.ts');
     return { program: buildSubmittedFromText(starterChapter, text) };
   }
 
-  // Only a program that the grader itself has found and confined has a `file`.
+  // Only a program that the grader itself has found has a `file`.
   if (submitted.file === undefined) {
-    return { program: { command: buildStarterCommand(submitted), folder: submitted.folder } };
+    return sandboxing?.commands
+      ? openSandboxedStarter(sandboxing.commands, sandboxing.sandbox)
+      : { program: { command: buildStarterCommand(submitted), folder: submitted.folder } };
   }
 
   // Of the two languages that can be confined, only Go is built.
@@ -42,6 +48,7 @@ export async function openStarterLike(
   const { program, close } = await confineProgram(
     { file, enclosingFolders: [], path: [name] },
     name,
+    sandboxing?.sandbox,
   );
   const { maxBuildSeconds } = submitted;
   return {
@@ -60,11 +67,27 @@ function readStarter(name: string): string {
  * Returns the counterpart of a command from `--exec`. If that begins with Python, the same
  * interpreter runs our starter. Any other command can't be made to run our code, so Node.js does.
  */
-function buildStarterCommand({ command, build, version }: ExternalProgram): string {
-  const python = version?.startsWith('Python 3') ? findFirstWord(build ?? command) : undefined;
+function buildStarterCommand(commands: ProgramCommands): string {
+  const python = findPythonIn(commands);
   const [tool, file] =
     python === undefined
       ? [process.execPath, 'dist/apps/grader/submission/starter-process.js']
       : [python, 'starters/capstone/raft.py'];
   return `${quoteForShell(tool)} ${quoteForShell(join(packageRoot, file))}`;
+}
+
+const findPythonIn = ({ command, build, version }: ProgramCommands) =>
+  version?.startsWith('Python 3') ? findFirstWord(build ?? command) : undefined;
+
+/** The starter for Node.js needs our modules, which the sandbox hides, so it runs outside. */
+async function openSandboxedStarter(
+  commands: ProgramCommands,
+  sandbox: Sandbox,
+): Promise<OpenedStarter> {
+  const folder = join(packageRoot, 'starters/capstone');
+  const python = findPythonIn(commands);
+  if (python === undefined) return { program: { command: buildStarterCommand(commands), folder } };
+
+  const { version } = commands;
+  return confineCommands(folder, { command: `${quoteForShell(python)} raft.py`, version }, sandbox);
 }

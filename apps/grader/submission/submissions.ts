@@ -3,7 +3,8 @@
 // 1. submissions.ts builds a Submission from the files that ../intake/ finds.
 // 2. load.ts starts one of its programs as a Raft node.
 // 3. programs.ts, program-sources.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare
-//    other languages.
+//    other languages. sandbox-policy.ts and sandbox-trial.ts decide whether those run inside
+//    the sandbox of bubblewrap.ts.
 // 4. build-on-own-exercises.ts, suite-submission.ts, and reference-solution.ts build special
 //    cases.
 // 5. rivals.ts withholds a grade if another file of the submission earns more.
@@ -27,6 +28,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { confineProgram } from './process-limits.ts';
+import type { Sandboxing, SandboxPolicy } from './sandbox-policy.ts';
+import { chooseSandbox } from './sandbox-policy.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import { assertNotTied } from '../intake/choose-file.ts';
 import {
@@ -45,7 +48,6 @@ import {
   openIntakeItem,
   NoWorkError,
   SubmissionRefusedError,
-  NotRunError,
 } from '../intake/items.ts';
 import {
   isBlankStarter,
@@ -59,6 +61,8 @@ export interface FoundProgram {
   readonly submitted: SubmittedProgram | ExternalProgram;
   /** What the student and the instructor should know about how it was found. */
   readonly notes: readonly string[];
+  /** Set if the program runs inside bubblewrap. */
+  readonly sandboxing?: Sandboxing | undefined;
 }
 
 /** The work of one student. */
@@ -76,7 +80,7 @@ export interface Submission {
   /** Why there is no exercise at all. */
   readonly problem?: string;
   /**
-   * Call it after grading. It ends the processes of a Python or Go program, and removes its
+   * Call it after grading. It ends the processes of a confined program, and removes its temporary
    * folder.
    */
   readonly close?: () => Promise<void>;
@@ -94,7 +98,7 @@ export interface Rival {
 }
 
 /** What is to be graded. */
-export interface GradingScope {
+export interface GradingScope extends SandboxPolicy {
   /** An empty list means the chapter that the path names, or else all chapters. */
   readonly chapters: readonly Assignment[];
   /** For an exercise that is graded by features, the chapter where its imports resolve. */
@@ -103,8 +107,6 @@ export interface GradingScope {
    * Whether the chapters are the stages of the capstone: one program goes through them in order.
    */
   readonly isCapstone?: boolean;
-  /** Whether a Python or Go program that is found may run. */
-  readonly allowsUnsandboxed?: boolean | undefined;
   /** Sees each file that is chosen in a folder, before anything runs. It may throw. */
   readonly checkChoice?: (choice: ChosenFile, files: readonly LocatedFile[]) => Promise<void>;
 }
@@ -369,7 +371,7 @@ async function buildFromFile(
   swapped?: HelperCopy,
 ): Promise<Submission> {
   const { title, contents, scope, formatPath } = source;
-  const { chapters: stages, allowsUnsandboxed } = scope;
+  const { chapters: stages } = scope;
   const intakeNotes = contents.problems.slice(0, maxListed);
   const exercises = new Map<Assignment, FoundProgram>();
 
@@ -398,15 +400,14 @@ async function buildFromFile(
   }
 
   const name = sanitizeLine(formatPath(found.path));
-  if (!allowsUnsandboxed) {
-    const advice = `The program ${name} was not run, because the grader has no sandbox for ${languageOf(found.file.name)}. To run it anyway, with the permissions of the user who runs the grader, add \`--allow-unsandboxed\`.`;
-    throw new NotRunError([advice, ...intakeNotes].join(' '));
-  }
+  const sandbox = chooseSandbox(scope, name, intakeNotes);
+  const openCopy = () => confineProgram(found, name, sandbox);
+  const sandboxing = sandbox && { sandbox, openCopy };
 
-  const { program, close } = await confineProgram(found, name);
+  const { program, close } = await openCopy();
   for (const stage of stages) {
     const isFirst = exercises.size === 0;
-    exercises.set(stage, { submitted: program, notes: isFirst ? intakeNotes : [] });
+    exercises.set(stage, { submitted: program, notes: isFirst ? intakeNotes : [], sandboxing });
   }
   return { title, chapters: stages, exercises, close };
 }
@@ -462,12 +463,13 @@ function formatFirstPaths(files: readonly LocatedFile[]): string {
 
 /** Lets a submission import our solution of its own chapter, which a `bug.ts` does to break it. */
 export function allowReferenceRuleImports(submission: Submission): Submission {
-  const exercises = [...submission.exercises].map(([chapter, { submitted, notes }]) => {
+  const exercises = [...submission.exercises].map(([chapter, found]) => {
+    const { submitted } = found;
     const widened =
       'files' in submitted
         ? { ...submitted, allowed: [...submitted.allowed, chapterRulesFile(chapter.name)] }
         : submitted;
-    return [chapter, { submitted: widened, notes }] as const;
+    return [chapter, { ...found, submitted: widened }] as const;
   });
   return { ...submission, exercises: new Map(exercises) };
 }

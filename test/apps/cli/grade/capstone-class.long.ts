@@ -3,7 +3,7 @@
 // Replicate, and so on. The programs here stop after Elect, because a whole Raft is slow to grade.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-program.ts';
@@ -74,7 +74,7 @@ test(
       'class/go-folder.zip': await zipFiles(inFolder('capstone', capstoneFiles('go'))),
     });
 
-    const { status, stdout } = runCommand(home, `${gradeClass} --allow-unsandboxed`);
+    const { status, stdout } = runCommand(home, gradeClass);
 
     const rows = readRows(home);
     t.equal(status, 1);
@@ -99,39 +99,6 @@ test(
     t.deepEqual(studentFiles.length, 3, 'nothing is added to raft.ts, raft.py, and raft.go');
   },
 );
-
-test('without --allow-unsandboxed, Python and Go do not run, and get no points or result', (t) => {
-  const home = createFolderWith({ 'class/bo/raft.go': programs.go });
-  // Ada's program creates this file if it ever runs.
-  const markerFile = join(home, 'ran');
-  writeFileSync(join(home, 'class/ada.py'), `open('${markerFile}', 'w')\n${programs.py}`);
-
-  const { stdout } = runCommand(home, gradeClass);
-
-  // "Please check:\n  ada.py: The program ada.py was not run, because the grader has no sandbox …"
-  t.match(
-    stdout,
-    /Please check:\n.*ada.py was not run, because the grader has no sandbox for Python.*`--allow-unsandboxed`.\n.*raft.go was not run, because the grader has no sandbox for Go/,
-  );
-  for (const { name, points } of Object.values(readRows(home))) {
-    t.equal(points, null, name);
-    t.notOk(existsSync(join(home, `graded/${name}.json`)), name);
-  }
-
-  // Grading Ada by herself is refused, too.
-  const alone = runCommand(
-    home,
-    `grade class/ada.py --chapter capstone ${commonFlags} --out results.json`,
-  );
-
-  t.equal(alone.status, 2);
-  t.match(alone.stderr, /add `--allow-unsandboxed`/);
-  t.notOk(
-    existsSync(join(home, 'results.json')) || existsSync(markerFile),
-    'there is no result, and the program never ran',
-  );
-  t.end();
-});
 
 test("a new course's capstone test passes, and a failing hidden test blocks no milestone", (t) => {
   const home = createFolderWith({ 'raft.ts': programs.ts });

@@ -278,7 +278,8 @@ longTest('--continue grades a submission again after an edit, but not after a bu
   const workers = new Workers(0);
   t.teardown(() => workers.stop());
   // The build changes the file `log` in the submission. Then it fails, so no program has to run.
-  const flags = ['--continue', '--exec', './a.out', '--build', 'echo x >> log && exit 1'];
+  const commands = ['--exec', './a.out', '--build', 'echo x >> log && exit 1'];
+  const flags = ['--continue', '--allow-unsandboxed', ...commands];
   const gradeAgain = (download) => gradeClass([download, ...flags], { out, workers });
 
   await gradeAgain(original);

@@ -33,6 +33,12 @@ const untouchedProject = {
 const asCapstone = { chapters: milestones, isCapstone: true };
 const byFeatures = { chapters: [withFeatures([])] };
 
+/** Stops at a Python or Go file, whose language this computer may lack, and names the file. */
+async function checkChoice({ found, tied }) {
+  if (tied.length === 0 && /\.(py|go)$/.test(found.file.name))
+    throw new Error(found.path.join('/'));
+}
+
 /**
  * Opens ada.zip with these files, or else the one file at `path`. Returns the name of the chosen
  * file followed by the grader's notes, or the error if the grader refuses.
@@ -40,7 +46,7 @@ const byFeatures = { chapters: [withFeatures([])] };
 async function describeChoice(files, scope, path = 'ada.zip') {
   const folder = createFolderWith({ ...files, 'ada.zip': await zipFiles(files) });
   try {
-    const { exercises } = await openSubmissionAtPath(join(folder, path), scope);
+    const { exercises } = await openSubmissionAtPath(join(folder, path), { ...scope, checkChoice });
     const [{ submitted, notes }] = exercises.values();
     const mainFile = submitted.files.get(submitted.place);
     return [mainFile.name, ...notes].join(' ');
@@ -69,7 +75,6 @@ test("an earlier release's starter is blank, even if reformatted, until its code
 });
 
 longTest('the program that is begun is found, for the capstone and by features', async (t) => {
-  // For Python and Go, the refusal to run a program without a sandbox shows which file was chosen.
   const cases = [
     {
       why: 'TypeScript in a project',
@@ -79,15 +84,12 @@ longTest('the program that is begun is found, for the capstone and by features',
     {
       why: 'Python in a project',
       files: { ...untouchedProject, 'capstone/raft.py': raftInPython },
-      // "… no sandbox for Python. To run it anyway, …, add `--allow-unsandboxed`."
-      expected:
-        /^The program ada.zip\/capstone\/raft.py was not run, because the grader has no sandbox for Python.*sandboxed`.$/,
+      expected: /^ada.zip\/capstone\/raft.py$/,
     },
     {
       why: 'Go beside blank starters',
       files: { ...blankStarters, 'capstone/raft.go': raftInGo },
-      expected:
-        /^The program ada.zip\/capstone\/raft.go was not run, because the grader has no sandbox for Go/,
+      expected: /^ada.zip\/capstone\/raft.go$/,
     },
     {
       why: 'a renamed copy beside blank starters',
@@ -97,8 +99,7 @@ longTest('the program that is begun is found, for the capstone and by features',
     {
       why: 'another name, beside a script that is no Raft',
       files: { ...blankStarters, 'mine.py': raftInPython, 'setup.py': 'setup()' },
-      expected:
-        /^The program ada.zip\/mine.py was not run, because the grader has no sandbox for Python/,
+      expected: /^ada.zip\/mine.py$/,
     },
     {
       why: 'another name, beside a script in another language',

@@ -171,7 +171,12 @@ test("with --exec, an upload without the command's file doesn't replace earlier 
   const onTime = createFolderWith({ 'ada/node.js': '1', 'bob/node.js': '1' });
   const late = createFolderWith({ 'ada/helpers.js': '2', 'bob/node.js': '2' });
 
-  const { text } = await gradeClass([onTime, late], '--exec', 'node node.js');
+  const { text } = await gradeClass(
+    [onTime, late],
+    '--exec',
+    'node node.js',
+    '--allow-unsandboxed',
+  );
 
   t.match(text, /ada does not contain node.js. That submission was skipped/);
   t.match(text, /bob in .*: replaced by bob/);

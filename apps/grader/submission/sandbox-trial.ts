@@ -1,0 +1,82 @@
+// The commands of `--exec` and `--build` may need something that the sandbox hides, such as a
+// library in the home folder. Every submission would then get 0 points. So this file tries the
+// commands in the sandbox first, and refuses to grade if they don't work there.
+
+import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { findSandboxProblem, isCommandAvailableInSandbox } from './bubblewrap.ts';
+import { loadSubmittedNode } from './load.ts';
+import type { ProgramCommands } from './programs.ts';
+import { findCommandName } from './programs.ts';
+import type { SandboxPolicy } from './sandbox-policy.ts';
+import { buildSandbox, unsandboxedAdvice } from './sandbox-policy.ts';
+import type { FoundProgram, Submission } from './submissions.ts';
+
+const refuseCommands = (reason: string) =>
+  new UsageError(`Nothing was graded, because ${reason} To run the commands ${unsandboxedAdvice}`);
+
+/** Throws UsageError if there is no sandbox, or if it lacks a tool that the commands begin with. */
+export function assertCommandsFitSandbox(commands: ProgramCommands, policy: SandboxPolicy): void {
+  const problem = findSandboxProblem();
+  if (problem !== undefined) {
+    throw refuseCommands(
+      `\`--exec\` needs a sandbox when it is used with \`--all\` or \`--course\`. ${problem}`,
+    );
+  }
+
+  for (const command of [commands.build ?? '', commands.command]) {
+    const name = findCommandName(command);
+    if (name !== undefined && !isCommandAvailableInSandbox(name, buildSandbox(policy))) {
+      throw refuseCommands(
+        `\`${name}\` is not available in the sandbox, so the command \`${command}\` cannot run there.`,
+      );
+    }
+  }
+}
+
+/**
+ * Tries the submissions in turn, and closes each. Throws UsageError if some have a program, but
+ * none of those starts.
+ */
+export async function assertSomeProgramStarts(
+  openers: readonly (() => Promise<Submission | undefined>)[],
+): Promise<void> {
+  let firstFailure: string | undefined;
+  for (const open of openers) {
+    const submission = await open();
+    const [program] = submission?.exercises.values() ?? [];
+    if (!submission || !program) continue;
+
+    const reason = await findStartFailure(program).finally(submission.close);
+    if (reason === undefined) return;
+    firstFailure ??= `${sanitizeLine(submission.title)} fails with: ${sanitizeLine(reason, 500)}`;
+  }
+  if (firstFailure === undefined) return;
+
+  // Add a period, unless the failure already ends a sentence.
+  const sentence = firstFailure.replace(/(?<![.?!…])$/, '.');
+  throw refuseCommands(
+    `no submission starts in the sandbox, which may lack a file that the commands need. ${sentence}`,
+  );
+}
+
+/** A program has started if it can be built, and answers its first request. */
+async function findStartFailure({ submitted }: FoundProgram): Promise<string | undefined> {
+  try {
+    const node = await loadSubmittedNode(submitted);
+    try {
+      node.init('A', ['B', 'C']);
+    } finally {
+      node.stop();
+    }
+    return undefined;
+  } catch (error) {
+    const isProgramsFailure =
+      error instanceof ProgramError ||
+      error instanceof LimitError ||
+      error instanceof ContractError;
+    if (!isProgramsFailure) throw error;
+    return error.message;
+  }
+}
