@@ -10,6 +10,10 @@ import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { NotRunError } from '../../../../apps/grader/intake/items.ts';
 import { runGradingJob } from '../../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
+import {
+  openProgramAtPath,
+  parseProgramCommands,
+} from '../../../../apps/grader/submission/programs.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { computeScore } from '../../../../lib/grader/report/report.ts';
@@ -28,6 +32,17 @@ const isMissing = (tool) =>
 
 const gradeUpload = async (path, grading) =>
   gradeAndCloseSubmission(await openSubmissionAtPath(path, scope), scope, grading);
+
+const inSandbox = { chapters: milestones, isCapstone: true, sandboxesCommands: true };
+
+const gradeInSandbox = async (path, grading) =>
+  gradeAndCloseSubmission(await openSubmissionAtPath(path, inSandbox), inSandbox, grading);
+
+async function gradeWithExecInSandbox(path, grading) {
+  const commands = parseProgramCommands({ exec: 'python3 raft.py' }, inSandbox);
+  const submission = await openProgramAtPath(path, inSandbox, commands, '');
+  return gradeAndCloseSubmission(submission, inSandbox, grading);
+}
 
 const gradeWithExec = (exec) => (path, grading) =>
   gradeCapstoneStages({ path, exec }, milestones, grading);
@@ -48,6 +63,20 @@ const ways = [
     files: pythonProgram,
     grade: gradeWithExec('python3 raft.py'),
     starts: /^python3 .*starters.capstone.raft\.py/,
+  },
+  {
+    name: 'Python in the sandbox',
+    tool: 'bwrap',
+    files: pythonProgram,
+    grade: gradeInSandbox,
+    starts: /bwrap.*raft\.py/s,
+  },
+  {
+    name: '--exec with Python in the sandbox',
+    tool: 'bwrap',
+    files: pythonProgram,
+    grade: gradeWithExecInSandbox,
+    starts: /bwrap.*python3 raft\.py/s,
   },
   {
     name: 'any other --exec',
