@@ -163,7 +163,7 @@ async function buildSandboxedCommands(setup: Setup, sandbox: Sandbox) {
         loop: `exec ${buildPythonRestartLoop(tool, mainFile)}`,
       };
 
-  const toolCheck = isGo ? `${tool} tool compile -V` : `${tool} -c 'import json'`;
+  const toolCheck = isGo ? `${tool} tool compile -V` : `${tool} -c pass`;
   const tools = [isGo ? 'go' : 'python3'];
   const { command, loop, build, env } = await wrapInSandbox(
     scripts,

@@ -38,6 +38,9 @@ function isExecutable(path: string): boolean {
   }
 }
 
+/** A wrapper is slow to answer, so we ask it only once for a whole class. */
+const ownPathsByTool = new Map<string, string[]>();
+
 /** Any of the `names` that is no program on this computer is ignored. */
 export function findToolchain(names: readonly string[], hiddenPaths: readonly string[]): Toolchain {
   const privatePaths = [homedir(), join(homedir(), '.local'), packageRoot, ...hiddenPaths].map(
@@ -50,7 +53,9 @@ export function findToolchain(names: readonly string[], hiddenPaths: readonly st
     const found = findExecutable(name);
     if (found === undefined) continue;
 
-    const [file = found, ...others] = askForOwnPaths(found);
+    const ownPaths = ownPathsByTool.get(found) ?? askForOwnPaths(found);
+    ownPathsByTool.set(found, ownPaths);
+    const [file = found, ...others] = ownPaths;
     const executables = [file, ...others].filter(isExecutable);
     const aliases = executables.flatMap((each) => [...listLinksOnTheWay(each), realpathSync(each)]);
     paths.push(file, ...others);
