@@ -33,6 +33,8 @@ jobs:
         with:
           go-version: ${{ matrix.tools.go }}
           cache: false
+      # Ubuntu denies bubblewrap the namespaces that it needs.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --shard ${{ matrix.shard }}
   other-systems:
     strategy:

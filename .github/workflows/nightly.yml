@@ -11,8 +11,8 @@ jobs:
     container:
       # Debian 12 has etcd 3.4.23, the only version with which starters/etcd was tried.
       image: node:22-bookworm
-      # Collects the processes that a test has killed.
-      options: --init
+      # --init collects the processes that a test has killed. --privileged lets bubblewrap create namespaces.
+      options: --init --privileged
     strategy:
       fail-fast: false
       matrix:

@@ -24,4 +24,6 @@ jobs:
         with:
           go-version: '1.24'
           cache: false
+      # Ubuntu denies bubblewrap the namespaces that it needs.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run --shard ${{ matrix.shard }}
