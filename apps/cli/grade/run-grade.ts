@@ -43,6 +43,7 @@ import type { SandboxPolicy } from '../../grader/submission/sandbox-policy.ts';
 import { withSurroundings } from '../../grader/submission/sandbox-policy.ts';
 import {
   assertCommandsFitSandbox,
+  assertIsNotCourse,
   assertSomeProgramStarts,
 } from '../../grader/submission/sandbox-trial.ts';
 import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
@@ -191,7 +192,10 @@ async function gradeOneSubmission(
   const scratchFolder = join(runsFolder, '.unpacked');
   const removeScratchFolder = () => rmSync(scratchFolder, { recursive: true, force: true });
   const open = () => openSubmission(target, asked, flags, scratchFolder);
-  if (asked.sandboxesCommands) await assertSomeProgramStarts([open]).finally(removeScratchFolder);
+  if (asked.sandboxesCommands) {
+    assertIsNotCourse(path, flags.course);
+    await assertSomeProgramStarts([open]).finally(removeScratchFolder);
+  }
 
   const submission = await open();
   const course = await loadCourseAndWarn(flags, submission.chapters);

@@ -4,12 +4,14 @@
 
 import { spawnSync } from 'node:child_process';
 import { homedir, tmpdir } from 'node:os';
+import { isAbsolute } from 'node:path';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { pythonRestartScript } from '../../../lib/grader/child-process/start-over.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { listSystemPaths, planMounts } from './confine/mounts.ts';
 import type { Toolchain } from './confine/toolchain-files.ts';
 import { findExecutable, findToolchain } from './confine/toolchain-files.ts';
+import { readOutputLines } from './toolchains.ts';
 
 export interface Sandbox {
   /** What a program must not see, even if it lies inside a mounted folder. */
@@ -37,6 +39,14 @@ function findSizeOptions(bwrap: string): string[] {
   return sizeOptions;
 }
 
+let goCaches: string[] | undefined;
+
+/** Go's own cache has the compiled work of every student who was graded outside the sandbox. */
+function listGoCaches(): string[] {
+  goCaches ??= readOutputLines('go', 'env', 'GOCACHE').filter(isAbsolute);
+  return goCaches;
+}
+
 /**
  * Returns `bwrap` and its options, to be followed by `--` and a command. Bubblewrap passes on the
  * variables that it was started with, so start it without the grader's.
@@ -46,7 +56,7 @@ export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: San
   const bwrap = findExecutable('bwrap') ?? 'bwrap';
   const { options, covers } = planMounts(
     [...listSystemPaths(), ...toolchain.paths, pythonRestartScript],
-    [...hiddenPaths, homedir(), tmpdir(), packageRoot],
+    [...hiddenPaths, homedir(), tmpdir(), packageRoot, ...listGoCaches()],
   );
   const { LD_LIBRARY_PATH = '' } = process.env;
   const variables = Object.entries({ PATH: toolchain.searchPath, LD_LIBRARY_PATH, ...env });

@@ -14,6 +14,7 @@ import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { GradedSource } from '../../../lib/grader/describe/source.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { NotRunError } from '../intake/items.ts';
 import { describeOutdatedToolchain } from './outdated-toolchain.ts';
 
 export class BuildError extends ProgramError {
@@ -97,12 +98,15 @@ export async function loadNodeForSuite(
   };
 }
 
-/** Runs the build command, if any. Throws BuildError if it fails, or LimitError on a timeout. */
+/**
+ * Runs the build command, if any. Throws BuildError if it fails, LimitError on a timeout, and
+ * NotRunError if it can't even start.
+ */
 function compileProgram(program: ExternalProgram): void {
   const { build, folder, env, maxBuildSeconds, buildLimits, version } = program;
   if (build === undefined) return;
 
-  const { status, stderr, error } = runCommandSync(build, {
+  const { pid, status, stderr, error } = runCommandSync(build, {
     cwd: folder,
     env,
     encoding: 'utf8',
@@ -112,6 +116,11 @@ function compileProgram(program: ExternalProgram): void {
   });
   if (error && 'code' in error && error.code === 'ETIMEDOUT') {
     throw new LimitError(`the build timed out after ${maxBuildSeconds} s`, { wasTooSlow: true });
+  }
+  if (error && !pid) {
+    throw new NotRunError(
+      `The program was not run, because its build could not be started (${error.message}).`,
+    );
   }
   if (status === 0) return;
 

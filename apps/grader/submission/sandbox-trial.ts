@@ -6,6 +6,7 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { findSandboxProblem, isCommandAvailableInSandbox } from './bubblewrap.ts';
+import { toRealPath } from './confine/mounts.ts';
 import { loadSubmittedNode } from './load.ts';
 import type { ProgramCommands } from './programs.ts';
 import { findCommandName } from './programs.ts';
@@ -33,6 +34,14 @@ export function assertCommandsFitSandbox(commands: ProgramCommands, policy: Sand
       );
     }
   }
+}
+
+/** A program gets a copy of its whole folder, so that must not be the course. */
+export function assertIsNotCourse(path: string, course: string | undefined): void {
+  if (course === undefined || toRealPath(path) !== toRealPath(course)) return;
+  throw new UsageError(
+    'Nothing was graded, because `--exec` would run in a copy of the course, where the program could read your tests. Put the program in a folder of its own, and pass that folder as an argument.',
+  );
 }
 
 /**

@@ -236,6 +236,18 @@ test('if `--exec` works for nobody in the sandbox, no grade is written', options
   t.end();
 });
 
+test("`--exec` doesn't get a copy of the course as its folder", options, (t) => {
+  const course = createFolderWith({ 'course.json': '{}', 'ada/raft.py': raft });
+  const flags = ['--chapter', '3', '--course', '.'];
+
+  const { status, stderr } = grade(course, [...flags, '--exec', 'python3 ada/raft.py']);
+
+  t.equal(status, 2);
+  t.match(stderr, /^Nothing was graded, because `--exec` would run in a copy of the course/);
+  t.equal(grade(course, ['ada', ...flags, ...exec]).status, 0, 'a folder inside it is fine');
+  t.end();
+});
+
 test("a program that doesn't start gets 0 if a classmate's does, or did", options, (t) => {
   const home = createFolderWith({
     'class/ada/raft.py': 'syntax error',

@@ -337,6 +337,23 @@ test('a Go build gets a private cache, which is deleted afterward', needs('go'),
   t.notOk(existsSync(privateCache));
 });
 
+test("Go's own cache stays hidden inside a mounted folder", needs('go'), (t) => {
+  const tool = createFolderWith({ 'lib/library.txt': 'library', 'lib/cache/classmate': 'work' });
+  installTool(join(tool, 'bin/tool'));
+  const files = [`${tool}/lib/library.txt`, `${tool}/lib/cache/classmate`];
+  const command = `${tool}/bin/tool; ${printReadable(files)}`;
+  const code = `confine.confineCommands('${createFolderWith({})}', { command: '${command}' }, { hiddenPaths: [] }).then(({ program, close }) => {
+  child_process.spawnSync('sh', ['-c', program.command], { env: program.env, stdio: 'inherit' });
+  return close();
+});`;
+  const env = { ...process.env, GOCACHE: join(tool, 'lib/cache') };
+
+  const output = execFileSync(process.execPath, toNodeArguments(code), { env, encoding: 'utf8' });
+
+  t.equal(output, 'started\nlibrary');
+  t.end();
+});
+
 test('two Go programs at once need no cache folder of the user', needs('go'), async (t) => {
   setVariables(t, { GOCACHE: 'off' });
   const folder = createFolderWith({ 'raft.go': 'package main\nfunc main() { println("ran") }' });
