@@ -9,6 +9,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../lib/files/root.ts';
+import { isInTemporaryFolder } from '../submission/confine/temporary-folder.ts';
 
 /** Maps each path to a hash. Paths start at the course's folder, so that the course can move. */
 export type FilesRead = Readonly<Record<string, string>>;
@@ -51,12 +52,15 @@ export function haveFilesChanged(filesRead: FilesRead, suite: string): boolean {
 /** A suite lies in its chapter's folder, as in `course/03-voting/course.ts`. */
 const resolveCourseFolder = (suite: string) => fs.realpathSync(dirname(dirname(suite)));
 
-/** While a suite runs, the grader loads more of its own modules, and reads CPU times in /proc. */
+/**
+ * While a suite runs, the grader loads more of its own modules, reads CPU times in /proc, and looks
+ * up a crash in the temporary copy of the program.
+ */
 function isReadByGrader(path: string): boolean {
   const isInstalled = path.startsWith(join(packageRoot, sep)) || path.includes('node_modules');
   // Node's cache of modules has neither WebAssembly nor the imports of an ES module.
   const isModule = path in require.cache || /\.(m?js|wasm)$/.test(path);
-  return (isInstalled && isModule) || path.startsWith('/proc/');
+  return (isInstalled && isModule) || path.startsWith('/proc/') || isInTemporaryFolder(path);
 }
 
 /** Hashes a file's bytes, or the names in a folder. */

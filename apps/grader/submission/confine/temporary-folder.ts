@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import { mkdtempSync, realpathSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 
 /**
  * This variable holds the temporary folder in each process, so that even a process that has
@@ -27,6 +27,10 @@ for round in 1 2 3 4 5 6 7 8 9 10; do
 done
 chmod -R u+rwx "$1"; rm -rf "$1"`;
 
+const namePrefix = 'raft-confined-';
+
+export const isInTemporaryFolder = (path: string): boolean => path.includes(sep + namePrefix);
+
 export interface TemporaryFolder {
   readonly root: string;
   /** Removes the folder. On Linux, it first kills any of its processes that are left. */
@@ -34,7 +38,7 @@ export interface TemporaryFolder {
 }
 
 export function createTemporaryFolder(parent = tmpdir()): TemporaryFolder {
-  const root = mkdtempSync(join(realpathSync(parent), 'raft-confined-'));
+  const root = mkdtempSync(join(realpathSync(parent), namePrefix));
   if (process.platform !== 'win32') return { root, close: startCleanupScript(root) };
 
   // Windows can't remove a folder until the programs in it have ended. A folder that stays behind

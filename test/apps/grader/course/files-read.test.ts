@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import test from 'tape';
 import { haveFilesChanged, recordFilesRead } from '../../../../apps/grader/course/files-read.ts';
+import { createTemporaryFolder } from '../../../../apps/grader/submission/confine/temporary-folder.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 const createCourse = () =>
@@ -59,4 +60,14 @@ test('in a course that has moved, the files at the new place count', async (t) =
 
   t.notOk(haveFilesChanged(filesRead, suiteOf(moved)));
   t.ok(haveFilesChanged(filesRead, suiteOf(course)));
+});
+
+test("the temporary copy of a student's program is no input", async (t) => {
+  const { root, close } = createTemporaryFolder();
+  t.teardown(close);
+  writeFileSync(join(root, 'raft.py'), 'pass');
+
+  const filesRead = await record(createCourse(), () => fs.readFileSync(join(root, 'raft.py')));
+
+  t.deepEqual(filesRead, {});
 });
