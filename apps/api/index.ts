@@ -6,6 +6,7 @@
 // 3. traces.ts records, replays, and renders runs.
 // 4. suite.ts gives a tape suite its node, with tested-state.ts and ignored-submission.ts.
 // 5. logs.ts answers questions about a set of Raft logs.
+// 6. chapter.ts describes a chapter of your own.
 
 export type { Attack } from '../../lib/chapter/attack.ts';
 export { beaten, failsJob } from '../../lib/chapter/attack.ts';
@@ -19,6 +20,7 @@ export type { Solution } from '../../lib/trials/drivers/waiting-run.ts';
 export { WaitingRun as Run } from '../../lib/trials/drivers/waiting-run.ts';
 export type { Report, TestResult } from '../../lib/grader/report/report.ts';
 export type { Trace } from '../../lib/trace/trace.ts';
+export * from './chapter.ts';
 export type { Against, Grade } from './grade.ts';
 export { grade, gradeFile, properties, solution } from './grade.ts';
 export type { LogAnswers } from './logs.ts';

@@ -18,6 +18,6 @@ export type {
 export { execute, noOp } from '../../lib/node/key-value.ts';
 export type { Configuration, Entry } from '../../lib/node/log.ts';
 export { Log, logOf } from '../../lib/node/log.ts';
-export { nodeFromRules } from '../../lib/rules/node.ts';
+export { inserting, nodeFromRules, replacing } from '../../lib/rules/node.ts';
 export type { Actions, Protocol, Rule } from '../../lib/rules/rule.ts';
 export { rulesFor } from '../../lib/rules/rule.ts';

@@ -8,7 +8,12 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { packageRoot } from '../../lib/files/root.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { loadChapterByName, parseChapterName } from './common/chapter-names.ts';
+import {
+  findProjectChapterFolder,
+  isOwnChapterPath,
+  loadChapterByName,
+  parseChapterName,
+} from './common/chapter-names.ts';
 import type { ChapterFlags } from './common/open-chapter.ts';
 import {
   openChapterWithFlags,
@@ -36,8 +41,7 @@ export const command = withChapterFlags(stepperCommand).action(
   async (target: string, flags: ChapterFlags) => {
     const traceFile = findTraceFile(target);
     if (traceFile === undefined) {
-      const chapter = await loadChapterByName(parseChapterName(target));
-      return openChapterWithFlags(chapter, flags);
+      return openChapterWithFlags(await loadNamedChapter(target), flags);
     }
 
     const chapterOnlyFlag = (['own', 'exercise'] as const).find((flag) => flags[flag]);
@@ -52,6 +56,15 @@ export const command = withChapterFlags(stepperCommand).action(
     return openStepper(chapter, { ...flags, trace: traceFile });
   },
 );
+
+/** Loads one of our chapters, or runs the code of the own chapter that the user has named. */
+async function loadNamedChapter(input: string): Promise<Chapter> {
+  const path = findProjectChapterFolder(input) ?? input;
+  if (!isOwnChapterPath(path)) return loadChapterByName(parseChapterName(input));
+
+  const { loadOwnChapter } = await import('../own-chapter/load.ts');
+  return loadOwnChapter(path);
+}
 
 /** Returns undefined if the argument names no trace, and so should be a chapter. */
 function findTraceFile(target: string): string | undefined {

@@ -1,9 +1,13 @@
 // Finds the chapter that a user names on the command line, and loads it on demand, so that a
 // command doesn't wait for chapters that it doesn't need.
 
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { isOwnChapterFolder } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findNearestName, UsageError } from '../../../lib/terminal/flags.ts';
+import { resolveInProject } from './project.ts';
 
 const loaders = {
   '01-roles': () => import('../../../chapters/01-roles/teaching/chapter.ts'),
@@ -27,17 +31,41 @@ type ChapterName = keyof typeof loaders;
 export const chapterNames = Object.keys(loaders) as ChapterName[];
 
 /** Returns the full name of the chapter that is given as `3`, `03`, `voting`, or `03-voting`. */
-export function findChapterName(input: string): ChapterName | undefined {
-  if (isNumber(input)) {
-    return chapterNames.find((name) => parseChapterNumber(name) === Number(input));
-  }
+export const findChapterName = (input: string): ChapterName | undefined =>
+  chapterNames.find((name) => isCalled(name, input));
 
-  const lowercase = input.toLowerCase();
-  return chapterNames.find((name) => name === lowercase || withoutNumber(name) === lowercase);
+function isCalled(name: string, input: string): boolean {
+  if (isNumber(input)) return parseChapterNumber(name) === Number(input);
+  return [name, name.slice('03-'.length)].includes(input.toLowerCase());
 }
 
 const isNumber = (input: string) => /^\d+$/.test(input);
-const withoutNumber = (name: ChapterName) => name.slice('03-'.length);
+
+/**
+ * Whether the input is meant as the folder of an own chapter. A name of one of our chapters wins
+ * over a folder of that name. This runs no code.
+ */
+export function isOwnChapterPath(input: string): boolean {
+  if (input === '' || findChapterName(input)) return false;
+
+  // A path with a slash can't be a name, so the loader should say what is wrong with it.
+  return isOwnChapterFolder(input) || /[\\/]/.test(input);
+}
+
+/** Finds an own chapter in the project's chapters/ by its number or name. This runs no code. */
+export function findProjectChapterFolder(input: string): string | undefined {
+  const home = resolveInProject('chapters');
+  if (findChapterName(input) || isOwnChapterPath(input)) return undefined;
+  if (!statSync(home, { throwIfNoEntry: false })?.isDirectory()) return undefined;
+
+  const folders = readdirSync(home)
+    .filter((name) => isCalled(name, input))
+    .map((name) => join(home, name))
+    .filter(isOwnChapterFolder);
+  if (folders.length <= 1) return folders[0];
+
+  throw new UsageError(`'${input}' could mean ${folders.join(' or ')}. Use the folder's path.`);
+}
 
 /** Like `findChapterName`, but throws UsageError if there is no such chapter. */
 export function parseChapterName(input: string): ChapterName {

@@ -9,18 +9,36 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { requireByName, UsageError } from '../../../lib/terminal/flags.ts';
 import { list } from '../../../lib/trace/format-values.ts';
-import { parseChapterName, requireChapterExercise } from './chapter-names.ts';
+import { loadOwnChapter } from '../../own-chapter/load.ts';
+import {
+  findProjectChapterFolder,
+  isOwnChapterPath,
+  parseChapterName,
+  requireChapterExercise,
+} from './chapter-names.ts';
 
 /** The help text for a `<chapter>` argument. */
 export const chapterArgumentHelp = 'a chapter number or name, such as 3 or voting';
 
-/** Accepts `3`, `03`, `voting`, or `03-voting`. Throws UsageError if there is no such chapter. */
+/**
+ * Accepts `3`, `03`, `voting`, `03-voting`, or the path of an own chapter's folder, whose code it
+ * then runs. So never pass it a submission's path. Throws UsageError if there is no such chapter.
+ */
 export const parseChapterArgument = (input: string): Chapter =>
-  requireByName(parseChapterName(input), chapters, 'chapter');
+  isOwnChapterPath(input)
+    ? loadOwnChapter(input)
+    : requireByName(parseChapterName(input), chapters, 'chapter');
 
 /** Like `parseChapterArgument`, but also throws UsageError if the chapter has no exercise. */
 export const parseGradedChapter = (input: string): Chapter =>
   requireChapterExercise(parseChapterArgument(input));
+
+/**
+ * Like `parseGradedChapter`, but also finds an own chapter in the student's project by its number
+ * or name. `grade` and `test` must not use this, because they may be run inside a submission.
+ */
+export const parseProjectChapter = (input: string): Chapter =>
+  parseGradedChapter(findProjectChapterFolder(input) ?? input);
 
 /**
  * Turns a list such as `prevote,snapshots` into what a node is graded against: Figure 2 of the Raft

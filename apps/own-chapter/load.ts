@@ -1,0 +1,105 @@
+// Loads a chapter that an instructor has written (lib/chapter/own-chapter.ts) from its folder.
+// Loading runs the folder's code without a sandbox. So load only a folder that the user has named,
+// and never one that a submission or a trace names or lies in.
+//
+// modules.ts runs the two files, and mistakes.ts says where they go wrong.
+
+import { existsSync } from 'node:fs';
+import { basename, join, relative, resolve } from 'node:path';
+import { gradedChapters } from '../../chapters/chapters.ts';
+import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
+import type { Assignment } from '../../lib/chapter/assignment.ts';
+import { extendChapter, OwnChapter } from '../../lib/chapter/extend.ts';
+import { chapterRulesFile, parseChapterNumber } from '../../lib/chapter/files.ts';
+import {
+  definitionFileName,
+  handoutMarker,
+  isOwnChapterFolder,
+} from '../../lib/chapter/own-chapter.ts';
+import { readSavedText } from '../../lib/files/read-text.ts';
+import { UsageError } from '../../lib/terminal/flags.ts';
+import { readRecordedRun, withStandInRules } from './handout.ts';
+import { blameChapter, mistakeAt } from './mistakes.ts';
+import { runDefinitionFile, runRulesFile } from './modules.ts';
+
+export { isOwnChapterFolder };
+
+const chaptersByFolder = new Map<string, Assignment>();
+
+/** Runs the folder's code, once per thread. Throws UsageError if the chapter has a mistake. */
+export function loadOwnChapter(path: string): Assignment {
+  const folder = resolve(path);
+  const chapter = chaptersByFolder.get(folder) ?? readChapter(folder);
+  chaptersByFolder.set(folder, chapter);
+  return chapter;
+}
+
+/** Returns the latest chapter of this name that this thread has loaded. It loads nothing. */
+export const findLoadedOwnChapter = (name: string): Assignment | undefined =>
+  [...chaptersByFolder.values()].findLast((chapter) => chapter.name === name);
+
+function readChapter(folder: string): Assignment {
+  const name = basename(folder);
+  const file = join(folder, definitionFileName);
+  const rulesFile = join(folder, basename(chapterRulesFile(name)));
+  assertLayout(folder, rulesFile);
+
+  const exports = blameChapter(folder, undefined, () => runRulesFile(rulesFile));
+  const written = blameChapter(folder, undefined, () =>
+    runDefinitionFile(file, rulesFile, exports),
+  ).default;
+  if (!(written instanceof OwnChapter)) {
+    const problem = 'This file must end with `export default chapterAfter(NUMBER, { … })`.';
+    throw mistakeAt(file, undefined, problem);
+  }
+
+  const base = findBase(written.base);
+  if (!base) throw mistakeAt(file, undefined, 'A chapter can build on chapters 1 to 11, or 13.');
+
+  const { definition } = written;
+  const isHandout = readSavedText(rulesFile).startsWith(handoutMarker);
+  if (!isHandout) return extendChapter(base, name, definition, { folder, exports });
+
+  const node = withStandInRules(definition, base);
+  return extendChapter(
+    base,
+    name,
+    { ...definition, node },
+    { folder, exports, recorded: (scenario) => readRecordedRun(folder, scenario) },
+  );
+}
+
+function assertLayout(folder: string, rulesFile: string): void {
+  const shown = relative('', folder) || folder;
+  if (!isOwnChapterFolder(folder)) {
+    throw new UsageError(`${shown} is not a chapter's folder, because it has no chapter.ts.`);
+  }
+
+  // Matches `21-witness` and `30-fast-reads`.
+  if (!/^[2-9]\d(-[a-z0-9]+)+$/.test(basename(folder))) {
+    throw new UsageError(
+      `The folder ${shown} needs a name like 21-witness: a number from 20 to 99, and a topic in lowercase letters, digits, and hyphens. Rename the folder.`,
+    );
+  }
+
+  if (['chapter.ts', 'course.ts', 'exercise.ts'].includes(basename(rulesFile))) {
+    throw new UsageError(
+      `The solution in ${shown} would be named ${basename(rulesFile)}, but that file has another purpose. Give the folder another topic.`,
+    );
+  }
+  if (!existsSync(rulesFile)) {
+    throw new UsageError(
+      `The file ${relative('', rulesFile)} does not exist. A chapter's rules must be in the file that is named after the folder's topic.`,
+    );
+  }
+}
+
+/** Accepts `7`, `'prevote'`, or `'07-prevote'`. Paxos is no base, because it is not Raft. */
+function findBase(input: number | string): Assignment | undefined {
+  const chapter = gradedChapters.find(
+    ({ name }) =>
+      parseChapterNumber(name) === Number(input) ||
+      [name, name.slice('07-'.length)].includes(String(input)),
+  );
+  return chapter && !chapter.beside ? assignmentNamed(chapter.name) : undefined;
+}

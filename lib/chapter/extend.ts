@@ -1,0 +1,116 @@
+// Builds an own chapter (own-chapter.ts) from its base, and from the definition in its chapter.ts,
+// which lists only what is different.
+
+import type { Check } from '../checks/stakes.ts';
+import type { RuleNode } from '../rules/node.ts';
+import type { RuleInfo } from '../rules/rule.ts';
+import type { Trial } from '../trials/trial.ts';
+import type { Assignment } from './assignment.ts';
+import type { Attack } from './attack.ts';
+import type { GradedRun } from './graded-run.ts';
+import { findOwnGoal } from './graded-run.ts';
+import type { OwnChapterInfo } from './own-chapter.ts';
+import type { Rubric } from './rubric.ts';
+import { rubricOf } from './rubric.ts';
+import type { Chapter, HintsByRule, Scenario } from './scenario.ts';
+
+/** What a chapter of your own changes in the chapter that it builds on. */
+export interface ChapterDefinition {
+  readonly title: string;
+  /** Your solution: the node that your file of rules exports. */
+  readonly node: RuleNode;
+  /** Three hints for each rule that students write, by the rule's name. */
+  readonly hints: HintsByRule;
+  /** The names of the new or changed rules that students get as they are. */
+  readonly given?: readonly string[];
+  /** Scripted runs that show the idea. The grader replays them, too. */
+  readonly scenarios: readonly Scenario[];
+  /**
+   * What a cluster must get done. Each goal is a test, and the points for safety require these
+   * goals. One with the name of an inherited goal replaces that goal.
+   */
+  readonly goals?: readonly Trial[];
+  /** Scripts that each test one of the students' rules. Each attack is a test. */
+  readonly attacks?: readonly Attack[];
+  /** What must hold at every step. One with the name of an inherited check replaces that check. */
+  readonly checks?: readonly Check[];
+  /** The names of the inherited checks and goals that don't apply to your variant. */
+  readonly without?: readonly string[];
+}
+
+/** What `chapterAfter` returns. The base is as the user wrote it, such as `7` or `'prevote'`. */
+export class OwnChapter {
+  readonly base: number | string;
+  readonly definition: ChapterDefinition;
+
+  constructor(base: number | string, definition: ChapterDefinition) {
+    this.base = base;
+    this.definition = definition;
+  }
+}
+
+export function extendChapter(
+  base: Assignment,
+  name: string,
+  definition: ChapterDefinition,
+  own: Omit<OwnChapterInfo, 'base' | 'given'>,
+): Assignment {
+  const { title, node, hints, scenarios, attacks = [], given = [] } = definition;
+  const rubric = extendRubric(base.rubric, definition);
+
+  // A safety property stays one if it is replaced, and each new guarantee is one, too.
+  const { checks = [], without = [] } = definition;
+  const inherited = base.properties
+    .filter((property) => !without.includes(property.name))
+    .map((old) => checks.find(({ property }) => property.name === old.name)?.property ?? old);
+  const guarantees = checks.filter(({ stake }) => stake === 'guarantee');
+  const properties = [...new Set([...inherited, ...guarantees.map(({ property }) => property)])];
+
+  const chapter: Chapter = {
+    name,
+    title,
+    adds: '',
+    keywords: '',
+    node,
+    properties,
+    rubric,
+    scenarios,
+    hints,
+    attacks,
+    own: { ...own, base, given },
+  };
+  return { ...chapter, scenariosFrom: [chapter, base], schedules: base.schedules ?? [] };
+}
+
+function extendRubric(base: Rubric, definition: ChapterDefinition): Rubric {
+  const { checks = [], goals = [], without = [] } = definition;
+  const isKept = ({ name }: { readonly name: string }) => !without.includes(name);
+  const isReplaced = ({ property }: Check) =>
+    checks.some((check) => check.property.name === property.name);
+
+  /** A run that counts toward a goal is dropped with that goal, or counts toward its successor. */
+  function inheritRun(run: GradedRun): GradedRun[] {
+    if (run.kind !== 'fixed' || !run.goal) return [run];
+    if (!isKept(run.goal)) return [];
+
+    const successor = goals.find(({ name }) => name === run.goal?.name);
+    if (!successor) return [run];
+    return findOwnGoal(run) ? [] : [{ ...run, goal: successor }];
+  }
+
+  const inherited = {
+    abilities: base.abilities,
+    messages: base.messages,
+    checks: base.checks.filter((check) => isKept(check.property) && !isReplaced(check)),
+    requirements: base.requirements,
+    runs: base.runs.flatMap(inheritRun),
+  };
+  return rubricOf([inherited, { checks }], {
+    idea: goals.length > 0 ? goals : base.idea.filter(isKept),
+    ...(base.tolerates && { tolerates: base.tolerates }),
+  });
+}
+
+/** Lists the rules of `node` that the base doesn't have, or has in another version. */
+export const listChangedRules = (node: RuleNode, base: Chapter): RuleInfo[] =>
+  node.rules.filter((rule) => !base.node.rules.includes(rule));
