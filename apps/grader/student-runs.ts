@@ -11,6 +11,7 @@ import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { bundleWithSourceMap } from '../../lib/grader/sandbox/bundle.ts';
+import { withStandIns } from '../../lib/grader/judge/isolated-rule.ts';
 import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { describeAuthorship } from '../../lib/exercise/authorship.ts';
@@ -70,13 +71,17 @@ export async function buildSubmissionOpening(
       : undefined;
   const traced =
     bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
+  const written = { node: sandbox, rules: sandbox.byRule() };
+  const completed = chapter.own ? withStandIns(chapter.node, written) : written;
   // The stepper explains a step with our rules. So a step lists the rules that fired only if our
   // node takes the same step.
-  const node = dropFiredRulesIfDifferent(withErrorLocations(sandbox, traced), reference.node);
+  const node = dropFiredRulesIfDifferent(withErrorLocations(completed.node, traced), reference.node);
 
   const play = (scenario: Scenario): RerunResult => {
     // Edited rules could change the scenario, so then we prefer its stored trace.
-    const stored = edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined;
+    const stored =
+      chapter.own?.recorded?.(scenario) ??
+      (edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined);
     const {
       header: { variant, ...header },
       steps,
@@ -106,7 +111,7 @@ export async function buildSubmissionOpening(
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
   const printer = bundle && (await loadPrintCapturer(bundle.program));
-  const student = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
+  const student = { node, byRule: completed.rules, printsIn: printer?.inStep };
   return {
     record: recordWithStudentNode,
     describeChanges,
@@ -188,15 +193,16 @@ async function adviseOnExternalProgram(
 
 /**
  * Loads the student's node. Our rules replace those that are still `unwritten`, and `loaded` is the
- * program after that replacement.
+ * program after that replacement. In an instructor's own chapter, the todos stay in the program.
  */
 async function loadSandbox(chapter: Chapter, submission: Submission) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = exerciseTextOf(submission, chapter);
-  if (!submitted || 'command' in submitted || findTodoLines(written).size === 0) {
+  const todos = [...findTodoLines(written).keys()];
+  if (!submitted || 'command' in submitted || todos.length === 0 || chapter.own) {
     return {
       sandbox: await requireSubmittedNode(submitted, submission.title),
-      unwritten: [],
+      unwritten: todos,
       loaded: submitted,
     };
   }

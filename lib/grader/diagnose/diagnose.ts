@@ -29,6 +29,7 @@ import {
 } from '../shrink/shrink.ts';
 import { StepBudget } from '../shrink/step-budget.ts';
 import { computeVerdict } from '../judge/judge.ts';
+import { hasSolution } from '../judge/reference.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 import { findWorstFailure } from '../judge/verdict.ts';
 import type { RecordedStep } from './recorded-steps.ts';
@@ -156,7 +157,7 @@ function swapRules(
 ): SwapResult {
   const maxSteps = maxStepsToDiagnose(assignment);
   budget.grant(budgetShares.cause * maxSteps);
-  if (budget.isSpent()) return {};
+  if (budget.isSpent() || !hasSolution(assignment)) return {};
   const submittedRules = getRules();
   if (!submittedRules) return {};
   const rules = budget.meterSubmittedRules(submittedRules);

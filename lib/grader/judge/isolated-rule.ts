@@ -1,7 +1,9 @@
 // Builds the reference node with just one of the student's rules in it, so that an attack (a script
 // that tries to make that rule fail) is not affected by the student's other mistakes. The reference
 // rules are guarded against absurd values that the student's rule may leave behind.
+// The opposite mix is the student's node with reference rules in place of the unwritten ones.
 
+import { GapError } from '../../exercise/todo.ts';
 import { isRecord } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, RaftNode, RuleOutcome } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
@@ -45,6 +47,63 @@ export function isolateRule(
   };
 }
 
+/** A student's node, and its rules if it lists them. */
+export interface SubmittedNode {
+  readonly node: RaftNode;
+  readonly rules: ByRule | undefined;
+}
+
+/**
+ * Lets an unfinished node run: whenever one of its rules reaches a todo, the reference rule of that
+ * name stands in for it. The rule named `required` gets no stand-in, so its todo still throws.
+ */
+export function withStandIns(
+  reference: RuleNode,
+  submitted: SubmittedNode,
+  required?: string,
+): SubmittedNode {
+  const { node, rules } = submitted;
+  if (!rules) return submitted;
+
+  const standIns = guardRules(reference);
+  function orAtTodo<Result>(attempt: () => Result, standIn: () => Result): Result {
+    try {
+      return attempt();
+    } catch (error) {
+      if (error instanceof GapError && error.gap !== required) return standIn();
+      throw error;
+    }
+  }
+
+  const stepBy: ByRule['stepBy'] = (...call) =>
+    orAtTodo(
+      () => rules.stepBy(...call),
+      () => standIns.stepBy(...call),
+    );
+  const conditionsOf: ByRule['conditionsOf'] = (...call) =>
+    orAtTodo(
+      () => {
+        // Explaining the conditions would not reveal a todo, but running the rule does.
+        rules.stepBy(...call);
+        return rules.conditionsOf(...call);
+      },
+      () => standIns.conditionsOf(...call),
+    );
+
+  // The node's own `step` comes first, because it may do more than run the rules that it lists.
+  const stepRuleByRule = createStep(rules.rules, stepBy);
+  const step: RaftNode['step'] = (...call) =>
+    orAtTodo(
+      () => node.step(...call),
+      () => stepRuleByRule(...call),
+    );
+
+  return {
+    node: { init: (...args) => node.init(...args), step },
+    rules: { rules: rules.rules, stepBy, conditionsOf },
+  };
+}
+
 /** Builds the reference node for use as a peer, which receives a student's messages. */
 export function buildGuardedReferenceNode(reference: RuleNode): RaftNode {
   const { rules, stepBy } = guardRules(reference);
@@ -58,7 +117,7 @@ const maxCounter = 2000;
  * The reference rules run outside the sandbox, and some of them loop up to a term or an index that
  * the student's code has chosen. The guarded rules throw before they see a huge value.
  */
-function guardRules(reference: RuleNode) {
+function guardRules(reference: RuleNode): ByRule {
   const referenceRules = byRule(reference);
   if (!referenceRules) throw new Error('our node has no rules');
 
@@ -72,7 +131,7 @@ function guardRules(reference: RuleNode) {
     checkCounter('lastIncludedIndex', logOf(state).lastIncludedIndex);
     return referenceRules.stepBy(name, state, event);
   };
-  return { rules: referenceRules.rules, stepBy };
+  return { ...referenceRules, stepBy };
 }
 
 function checkCounter(name: string, value: unknown): void {

@@ -9,8 +9,9 @@ import type { Lineup } from '../../exercise/attack-progress.ts';
 import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import type { RuleCall } from './isolated-rule.ts';
-import { buildGuardedReferenceNode, isolateRule } from './isolated-rule.ts';
+import type { RuleCall, SubmittedNode } from './isolated-rule.ts';
+import { buildGuardedReferenceNode, isolateRule, withStandIns } from './isolated-rule.ts';
+import { hasSolution } from './reference.ts';
 
 export const hasRule = (submitted: ByRule | undefined, rule: string): boolean =>
   submitted?.rules.some(({ name }) => name === rule) ?? false;
@@ -24,9 +25,16 @@ export function buildLineupNode(
   chapter: Chapter,
   { rule, targets }: Pick<Attack, 'rule' | 'targets'>,
   lineup: Lineup,
-  submitted: { readonly node: RaftNode; readonly rules: ByRule | undefined },
+  submitted: SubmittedNode,
   onCall: (call: RuleCall) => void = () => {},
 ): { readonly node: RaftNode; readonly target: ValidatingNode } {
+  // Without the solution, all nodes are the student's. Unwritten rules other than the attacked one
+  // act as in the base chapter, so that the student can go rule by rule.
+  if (!hasSolution(chapter)) {
+    const target = new ValidatingNode(withStandIns(chapter.node, submitted, rule).node, chapter);
+    return { node: target, target };
+  }
+
   // A rule that is hidden, renamed, or merged into another, can't be isolated.
   const isIsolated = lineup === 'rule on targets' && hasRule(submitted.rules, rule);
   const studentNode =

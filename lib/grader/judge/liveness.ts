@@ -14,6 +14,7 @@ import type { Trial } from '../../trials/trial.ts';
 import { missGoal, MissedGoalError, firstNodeIds, nodesExcept } from '../../trials/trial.ts';
 import type { Plan } from './plans.ts';
 import { playPlan } from './play.ts';
+import { publicNodeOf } from './reference.ts';
 import type { LivenessFailure } from './verdict.ts';
 
 /**
@@ -45,10 +46,11 @@ type Task = (run: Run) => void;
  */
 export function checkLiveness(
   node: RaftNode,
-  { rubric, node: reference }: Assignment,
+  assignment: Assignment,
   seed: number,
   maxThrows: number,
 ): LivenessFailure | undefined {
+  const { rubric } = assignment;
   const random = randomFrom(seed);
   const runSeeds = Array.from({ length: attempts }, () => random.between(1000, 1_000_000));
   // Whether a cluster of the submitted node has had a leader in any attempt so far.
@@ -81,7 +83,7 @@ export function checkLiveness(
   const findProblem = (task: Task): string | undefined => {
     const problem = attemptTask(node, task);
     if (problem === undefined) return undefined;
-    const referenceSucceeds = attemptTask(reference, task) === undefined;
+    const referenceSucceeds = attemptTask(publicNodeOf(assignment), task) === undefined;
     return referenceSucceeds ? problem : undefined;
   };
 

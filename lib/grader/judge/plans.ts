@@ -17,6 +17,7 @@ import { listAllScenarios, recordScenario } from '../../chapter/scenario.ts';
 import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
+import { publicNodeOf } from './reference.ts';
 
 /**
  * run-policies.ts says what counts in each kind of run. Besides the rubric's kinds, there are
@@ -140,8 +141,10 @@ function planScenarios(assignment: Assignment): readonly Plan[] {
 function planScenario(chapter: Chapter, scenario: Scenario): Plan {
   const { name, nodes, start } = scenario;
   // A scenario with a `start` begins in a given state, into which the nodes restart from disk.
-  const preparation = start ? timeOutAllNodes(chapter.node, scenario) : [];
-  const acts = [...preparation, ...recordScenario(chapter, scenario).run.acts];
+  const preparation = start ? timeOutAllNodes(publicNodeOf(chapter), scenario) : [];
+  // A handout lacks the solution, but has its recorded runs.
+  const storedActs = chapter.own?.recorded?.(scenario).steps.map(({ act }) => act);
+  const acts = [...preparation, ...(storedActs ?? recordScenario(chapter, scenario).run.acts)];
   return planReplay(name, { nodes, acts, ...(start && { start }) });
 }
 

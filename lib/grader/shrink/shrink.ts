@@ -17,6 +17,7 @@ import {
   createTrialRun,
 } from '../../trials/trial.ts';
 import { playPlan } from '../judge/play.ts';
+import { hasSolution } from '../judge/reference.ts';
 import type { BrokenCheck, FailedStep, Failure, MissedGoal } from '../judge/verdict.ts';
 import type { StepBudget } from './step-budget.ts';
 
@@ -32,6 +33,8 @@ export function shrinkFailure(
 ): Failure {
   // Replaying an endless loop is slow, and after a few such replays the sandbox stops answering.
   if (failure.kind === 'limit') return failure;
+  // Only the solution can show that the goal is still within reach in a shorter run.
+  if (failure.kind === 'miss' && !hasSolution(assignment)) return failure;
 
   const reference = budget.meterReferenceNode(assignment.node);
   try {

@@ -1,0 +1,18 @@
+// Says what the judge may take from a chapter's reference node. Usually, that node is the solution.
+// But an instructor's own chapter is also judged in its handout, the project that students get,
+// which lacks the solution. Whatever passes there must also pass for the instructor.
+
+import type { Chapter } from '../../chapter/scenario.ts';
+import type { RuleNode } from '../../rules/node.ts';
+
+/**
+ * False in a handout. There, `chapter.node` has the names of the solution's rules, but the assigned
+ * ones act as in the base chapter, so a difference from that node is no sign of a mistake.
+ */
+export const hasSolution = ({ own }: Chapter): boolean => own?.recorded === undefined;
+
+/**
+ * The node to use wherever its behavior affects the points for the goals, `paper`, or `safety`. For
+ * an instructor's own chapter, that is the base chapter's node, which the handout has, too.
+ */
+export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.own?.base ?? chapter).node;
