@@ -40,7 +40,7 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
     .map(({ name }) => `• ${name}`);
 
   let headline = `Chapter ${parseChapterNumber(chapter.name)} is solved.`;
-  if (!next) headline += ' That was the last exercise.';
+  if (!next && !chapter.own) headline += ' That was the last exercise.';
   if (bullets.length > 0) headline += ` ${survivedHeading}`;
 
   // If a row for each attack would push the next chapter off the screen, the attacks share rows.
@@ -59,6 +59,11 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
 function listAdvice({ chapter, next, report }: SolvedExercise): string[] {
   const notes = report.tests.flatMap((test) => test.notes ?? []);
   const advice = notes.map((note) => `Note (no points lost): ${note}`);
+
+  // An instructor's chapter has no challenge, planted bug, or next chapter.
+  if (chapter.own) {
+    return [...advice, 'Your instructor may also grade your node with tests that are not here.'];
+  }
 
   const isInProject =
     resolve(report.submission) === resolve(resolveInProject(exerciseFile(chapter)));

@@ -16,6 +16,7 @@ import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { stepThrough } from '../../../lib/stepper/terminal.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
+import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
 
 /** Without a step, the stepper opens at the last one. */
@@ -38,7 +39,8 @@ export async function openTraceInStepper(
   step: number,
   exercise?: ExerciseView,
 ): Promise<void> {
-  const chapter = await loadChapterByName(parseChapterName(trace.header.chapter));
+  const name = trace.header.chapter;
+  const chapter = findLoadedOwnChapter(name) ?? (await loadChapterByName(parseChapterName(name)));
   const run = hideExerciseSpoilers(
     buildLoadedRun(chapter, trace),
     exercise ?? buildUnsolvedView(chapter),

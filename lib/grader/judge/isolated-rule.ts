@@ -75,11 +75,11 @@ export function withStandIns(
     }
   }
 
-  const stepBy: ByRule['stepBy'] = (...call) =>
-    orAtTodo(
-      () => rules.stepBy(...call),
-      () => standIns.stepBy(...call),
-    );
+  const stepBy: ByRule['stepBy'] = (name, ...input) => {
+    const attempt = () => rules.stepBy(name, ...input);
+    if (name === required) return attempt();
+    return orAtTodo(attempt, () => standIns.stepBy(name, ...input));
+  };
   const conditionsOf: ByRule['conditionsOf'] = (...call) =>
     orAtTodo(
       () => {

@@ -1,0 +1,61 @@
+// What `watch` does differently in a chapter that an instructor has written. Students work on such
+// a chapter in its "handout", a project that has the exercise, but not the solution.
+
+import { relative } from 'node:path';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { findTodoLines } from '../../../lib/exercise/gaps.ts';
+import type { Problem } from '../../../lib/exercise/problem.ts';
+import { hasSolution } from '../../../lib/grader/judge/reference.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { formatCommand, quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { list } from '../../../lib/trace/format-values.ts';
+
+/** Throws UsageError for the flags that need files which only the book's chapters have. */
+export function refuseBookOnlyFlags(chapter: Chapter, flags: { bug?: true; own?: true }): void {
+  const flag = (['bug', 'own'] as const).find((name) => flags[name]);
+  if (!chapter.own || !flag) return;
+
+  throw new UsageError(
+    `\`--${flag}\` works only with the notebook's chapters, and ${chapter.name} is not one of them.`,
+  );
+}
+
+/** Throws UsageError if the chapter is in its author's folder, which has no exercise. */
+export function refuseSolutionFolder(chapter: Chapter): void {
+  if (!chapter.own || !hasSolution(chapter)) return;
+
+  const folder = quoteForShell(relative('', chapter.own.folder) || '.');
+  throw new UsageError(
+    [
+      `The folder ${folder} has the chapter's solution, but no exercise to watch. To check the chapter:`,
+      `  ${formatCommand('grade')} --solution --chapter ${folder}`,
+      'To work on it as a student would, make the handout, and run `watch` there:',
+      `  ${formatCommand('init')} handout --chapter ${folder}`,
+    ].join('\n'),
+  );
+}
+
+/**
+ * In a handout, an attack may be lost only because another rule is still unwritten. This adds a
+ * sentence that names those rules. `text` is the exercise's source.
+ */
+export function withUnwrittenRulesRemark(
+  problem: Problem,
+  chapter: Chapter,
+  text: string,
+): Problem {
+  const unwritten = [...findTodoLines(text, chapter).keys()];
+  if (!chapter.own || hasSolution(chapter) || unwritten.length === 0) return problem;
+
+  const baseNumber = parseChapterNumber(chapter.own.base.name);
+  const remark = `In place of the todos in ${list(unwritten)}, your node acts as in chapter ${baseNumber}.`;
+  return { ...problem, story: [...(problem.story ?? []), remark] };
+}
+
+/**
+ * With the solution, an attack can test one rule alone, and so pass or fail where the handout's
+ * attack on the whole node does not. The points are certain to agree only once all tests pass.
+ */
+export const estimateNote =
+  'These points are an estimate. Until the chapter is solved, your instructor may get a different score.';
