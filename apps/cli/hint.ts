@@ -15,11 +15,12 @@ import {
 import { parseModuleOutline } from '../../lib/exercise/module-outline.ts';
 import { maxSourceBytes, sourceLimitText } from '../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
+import { resolveChapterFile } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { formatCommand } from '../../lib/terminal/format-command.ts';
 import { createSubcommand, requireByName, UsageError } from '../../lib/terminal/flags.ts';
 import { wrapBesideLabel, wrapToColumns } from '../../lib/terminal/text.ts';
-import { chapterArgumentHelp, parseGradedChapter } from './common/choose-chapter.ts';
+import { chapterArgumentHelp, parseProjectChapter } from './common/choose-chapter.ts';
 import { resolveInProject } from './common/project.ts';
 
 const levels = ['1', '2', '3'];
@@ -29,7 +30,7 @@ export const command = createSubcommand(
   'hint',
   "Gives hints for the rules that you have to write in a chapter's exercise.",
 )
-  .argument('<chapter>', chapterArgumentHelp, parseGradedChapter)
+  .argument('<chapter>', chapterArgumentHelp, parseProjectChapter)
   .argument(
     '[rule]',
     'the rule to get a hint for; omit it to list the rules that are left to write',
@@ -40,7 +41,9 @@ export const command = createSubcommand(
       .default('1'),
   )
   .action((chapter: Chapter, rule: string | undefined, level: string) => {
-    const file = resolveInProject(exerciseFile(chapter));
+    const file = chapter.own
+      ? resolveChapterFile(chapter, exerciseFile(chapter))
+      : resolveInProject(exerciseFile(chapter));
     process.stdout.write(
       rule === undefined
         ? formatGapList(chapter, file)

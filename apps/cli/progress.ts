@@ -27,6 +27,7 @@ import { resolveInProject, requireProjectPath } from './common/project.ts';
 import { gradeWithDiagnostics } from './watch/answer.ts';
 import { collectAttackResults } from './watch/attacks.ts';
 import { findExerciseBlockingError, collectExerciseFacts } from './watch/exercise.ts';
+import { listOwnChapterCommands } from './watch/own-chapter.ts';
 import { countSurvived } from '../../lib/exercise/attack-progress.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { gradeSubmission } from '../grader/grade.ts';
@@ -58,6 +59,15 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
   const chaptersFolder = existsSync(join(folder, 'chapters')) ? join(folder, 'chapters') : folder;
   const exercisePath = (chapterName: string) => join(chaptersFolder, chapterName, 'exercise.ts');
   const chapters = gradedChapters.filter(({ name }) => existsSync(exercisePath(name)));
+
+  const ownCommands = listOwnChapterCommands(chaptersFolder);
+  if (ownCommands.length > 0) {
+    const lines = ["`progress` doesn't cover your instructor's chapter. To check it:", ...ownCommands];
+    process.stdout.write(`${lines.join('\n  ')}\n`);
+    if (chapters.length === 0) return;
+    process.stdout.write('\n');
+  }
+
   if (chapters.length === 0) {
     throw new UsageError(
       `No exercises were found in ${folder}. Expected files such as ${exercisePath('03-voting')}.`,
@@ -84,7 +94,7 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
 
   const advice = firstUnsolved
     ? describeNextStep(firstUnsolved, exercisePath(firstUnsolved.name))
-    : 'All chapters are solved.';
+    : `All chapters${ownCommands.length > 0 ? ' in this table' : ''} are solved.`;
   process.stdout.write(`\n${advice}\n`);
 }
 

@@ -1,8 +1,10 @@
 // What `watch` does differently in a chapter that an instructor has written. Students work on such
 // a chapter in its "handout", a project that has the exercise, but not the solution.
 
-import { relative } from 'node:path';
-import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { existsSync, readdirSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { exerciseFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { isOwnChapterFolder, resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
@@ -10,6 +12,25 @@ import { hasSolution } from '../../../lib/grader/judge/reference.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { formatCommand, quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
+import { resolveInProject } from '../common/project.ts';
+import { tryOrUndefined } from './saves.ts';
+
+/**
+ * Lists the `watch` command for each instructor's chapter in a project's folder `chapters`. It runs
+ * none of their code, because the user has not named them.
+ */
+export function listOwnChapterCommands(chaptersFolder: string): string[] {
+  const isCurrentProject = relative(resolveInProject('chapters'), chaptersFolder) === '';
+  const commands: string[] = [];
+  for (const name of tryOrUndefined(() => readdirSync(chaptersFolder)) ?? []) {
+    const folder = join(chaptersFolder, name);
+    if (!isOwnChapterFolder(folder) || !existsSync(join(folder, 'exercise.ts'))) continue;
+
+    const argument = isCurrentProject ? parseChapterNumber(name) : quoteForShell(folder);
+    commands.push(`${formatCommand('watch')} ${argument}`);
+  }
+  return commands;
+}
 
 /** Throws UsageError for the flags that need files which only the book's chapters have. */
 export function refuseBookOnlyFlags(chapter: Chapter, flags: { bug?: true; own?: true }): void {
@@ -21,11 +42,12 @@ export function refuseBookOnlyFlags(chapter: Chapter, flags: { bug?: true; own?:
   );
 }
 
-/** Throws UsageError if the chapter is in its author's folder, which has no exercise. */
-export function refuseSolutionFolder(chapter: Chapter): void {
-  if (!chapter.own || !hasSolution(chapter)) return;
+/** Returns the path of a handout's exercise. Throws UsageError in the author's own folder. */
+export function requireHandoutExercise(chapter: Chapter): string {
+  const exercise = relative('', resolveChapterFile(chapter, exerciseFile(chapter)));
+  if (!hasSolution(chapter)) return exercise;
 
-  const folder = quoteForShell(relative('', chapter.own.folder) || '.');
+  const folder = quoteForShell(dirname(exercise));
   throw new UsageError(
     [
       `The folder ${folder} has the chapter's solution, but no exercise to watch. To check the chapter:`,
