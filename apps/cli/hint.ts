@@ -20,6 +20,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { formatCommand } from '../../lib/terminal/format-command.ts';
 import { createSubcommand, requireByName, UsageError } from '../../lib/terminal/flags.ts';
 import { wrapBesideLabel, wrapToColumns } from '../../lib/terminal/text.ts';
+import { formatChapterArgument } from './common/chapter-argument.ts';
 import { chapterArgumentHelp, parseProjectChapter } from './common/choose-chapter.ts';
 import { resolveInProject } from './common/project.ts';
 
@@ -62,18 +63,19 @@ export function formatGapList(chapter: Chapter, file = ''): string {
   const gapRules = listGaps(chapter, hasRules ? source : undefined).map(({ rule }) => rule);
   const todos = findTodoLines(source);
   const number = parseChapterNumber(chapter.name);
+  const argument = formatChapterArgument(chapter);
 
   if (hasRules && todos.size === 0) {
     const names = gapRules.map(({ name }) => name);
     return [
       `Chapter ${number}, ${chapter.title}: no gaps are left in ${exerciseFile(chapter)}`,
-      `To check your work: ${formatCommand('watch')} ${number}`,
+      `To check your work: ${formatCommand('watch')} ${argument}`,
       '',
       ...wrapToColumns(
         `If a test fails, you can still get general hints for ${names.join(', ')}.`,
         textWidth,
       ),
-      `For a hint: ${formatCommand('hint')} ${number} ${names[0]}`,
+      `For a hint: ${formatCommand('hint')} ${argument} ${names[0]}`,
       '',
     ].join('\n');
   }
@@ -90,7 +92,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
     '',
     ...ruleLines,
     '',
-    `For a hint: ${formatCommand('hint')} ${number} ${rules[0]?.name}`,
+    `For a hint: ${formatCommand('hint')} ${argument} ${rules[0]?.name}`,
     '',
   ].join('\n');
 }
@@ -119,10 +121,10 @@ export function formatRuleHint(chapter: Chapter, name: string, level: string, fi
 
   const nextLevel = levels[levels.indexOf(level) + 1];
   if (nextLevel !== undefined) {
-    const number = parseChapterNumber(chapter.name);
+    const argument = formatChapterArgument(chapter);
     lines.push(
       '',
-      `For the next hint: ${formatCommand('hint')} ${number} ${rule.name} ${nextLevel}`,
+      `For the next hint: ${formatCommand('hint')} ${argument} ${rule.name} ${nextLevel}`,
     );
   }
   return `${lines.join('\n')}\n`;

@@ -62,7 +62,10 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
 
   const ownCommands = listOwnChapterCommands(chaptersFolder);
   if (ownCommands.length > 0) {
-    const lines = ["`progress` doesn't cover your instructor's chapter. To check it:", ...ownCommands];
+    const lines = [
+      "`progress` doesn't cover your instructor's chapter. To check it:",
+      ...ownCommands,
+    ];
     process.stdout.write(`${lines.join('\n  ')}\n`);
     if (chapters.length === 0) return;
     process.stdout.write('\n');

@@ -75,7 +75,10 @@ export async function buildSubmissionOpening(
   const completed = chapter.own ? withStandIns(chapter.node, written) : written;
   // The stepper explains a step with our rules. So a step lists the rules that fired only if our
   // node takes the same step.
-  const node = dropFiredRulesIfDifferent(withErrorLocations(completed.node, traced), reference.node);
+  const node = dropFiredRulesIfDifferent(
+    withErrorLocations(completed.node, traced),
+    reference.node,
+  );
 
   const play = (scenario: Scenario): RerunResult => {
     // Edited rules could change the scenario, so then we prefer its stored trace.

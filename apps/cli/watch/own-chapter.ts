@@ -12,7 +12,7 @@ import { hasSolution } from '../../../lib/grader/judge/reference.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { formatCommand, quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
-import { resolveInProject } from '../common/project.ts';
+import { formatOwnChapterArgument } from '../common/chapter-argument.ts';
 import { tryOrUndefined } from './saves.ts';
 
 /**
@@ -20,14 +20,12 @@ import { tryOrUndefined } from './saves.ts';
  * none of their code, because the user has not named them.
  */
 export function listOwnChapterCommands(chaptersFolder: string): string[] {
-  const isCurrentProject = relative(resolveInProject('chapters'), chaptersFolder) === '';
   const commands: string[] = [];
   for (const name of tryOrUndefined(() => readdirSync(chaptersFolder)) ?? []) {
     const folder = join(chaptersFolder, name);
     if (!isOwnChapterFolder(folder) || !existsSync(join(folder, 'exercise.ts'))) continue;
 
-    const argument = isCurrentProject ? parseChapterNumber(name) : quoteForShell(folder);
-    commands.push(`${formatCommand('watch')} ${argument}`);
+    commands.push(`${formatCommand('watch')} ${formatOwnChapterArgument(folder)}`);
   }
   return commands;
 }
