@@ -71,6 +71,21 @@ export function buildApiReference(
   return entries;
 }
 
+/** Lists all public members of a type, such as those of the log with the prefix `me.log.`. */
+export function listMemberEntries(
+  checker: ts.TypeChecker,
+  prefix: string,
+  type: ts.Type,
+): ApiEntry[] {
+  const isPublic = ({ valueDeclaration: declaration, name }: ts.Symbol) =>
+    /^[a-z]/i.test(name) &&
+    !(declaration && ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.Private);
+  return checker
+    .getPropertiesOfType(type)
+    .filter(isPublic)
+    .map((member) => buildEntry(checker, prefix + member.name, member, undefined));
+}
+
 /** Drops duplicates, and sorts by name, functions first, so that the order gives nothing away. */
 export function mergeApiEntries(entries: readonly ApiEntry[]): ApiEntry[] {
   const sortKeyOf = ({ signature }: ApiEntry) => {

@@ -56,7 +56,9 @@ export function formatApiReferenceComment(
   ];
 }
 
-function formatApiEntry({ signature, says }: ApiEntry): string {
+export function formatApiEntry({ signature, says }: ApiEntry): string {
+  if (says === '') return `//   ${signature}`;
+
   const description = wrapAsComment(says, '//      ');
   return `//   ${signature}\n${description}`;
 }

@@ -1,0 +1,58 @@
+// The files that npm, Git, and an editor need in a student's project, whether it has the book's
+// exercises or is the handout of an instructor's own chapter.
+
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { readTsxVersion } from './package-source.ts';
+
+/** The text of each file, by its path in the project. */
+export type ProjectFiles = Record<string, string>;
+
+/** Returns the paths of the files that it has written. */
+export function writeMissingFiles(folder: string, files: ProjectFiles): string[] {
+  const missing = Object.entries(files).filter(([file]) => !existsSync(join(folder, file)));
+  for (const [file, text] of missing) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text, { flag: 'wx' });
+  }
+  return missing.map(([file]) => file);
+}
+
+/** `source` is where npm gets raft-notebook, and `test` is what `npm test` runs. */
+export const buildSupportFiles = (source: string, test = 'raft-notebook grade'): ProjectFiles => ({
+  'package.json': formatJson({
+    name: 'my-raft',
+    private: true,
+    scripts: { test },
+    dependencies: { 'raft-notebook': source, tsx: readTsxVersion() },
+  }),
+  'tsconfig.json': formatJson({
+    compilerOptions: {
+      target: 'es2023',
+      module: 'nodenext',
+      // `dom` declares console and structuredClone.
+      lib: ['es2023', 'dom'],
+      types: [],
+      strict: true,
+      noEmit: true,
+      allowImportingTsExtensions: true,
+      skipLibCheck: true,
+    },
+    include: ['chapters', 'capstone'],
+  }),
+  // An editor takes the nearest tsconfig.json. This one makes it check code as `watch` does.
+  // It leaves out run.ts, whose imports would bring Node's types into the exercises.
+  'chapters/tsconfig.json': buildEditorTsconfig('*/exercise.ts', '*/bug.ts'),
+  '.gitignore': 'node_modules/\ngraded/\ndata/\n/capstone/raft\n/capstone/raft.exe*\n',
+});
+
+export const buildEditorTsconfig = (...include: string[]) =>
+  formatJson({
+    // ts-node ignores a package's `exports` here, so this is the file's real path.
+    extends: 'raft-notebook/lib/grader/sandbox/tsconfig.submission.json',
+    include,
+    // ts-node hooks only `require`, so it must emit CommonJS.
+    'ts-node': { compilerOptions: { module: 'commonjs', rootDir: '..' } },
+  });
+
+const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;

@@ -1,0 +1,215 @@
+// Matches the source of an own chapter's solution with the values that it exports, to find the
+// statements that declare its node and its rules. A rule is "assigned" if students write it.
+//
+// The blank copies the code that puts the node together. So that code may only list rules by name.
+// Anything else, such as `node.edited(…)`, could hold a part of an assigned rule, and is refused.
+
+import { basename, join, relative } from 'node:path';
+import ts from 'typescript';
+import { chapterRulesFile } from '../../../../lib/chapter/files.ts';
+import type { OwnChapterInfo } from '../../../../lib/chapter/own-chapter.ts';
+import { readChapterFile } from '../../../../lib/chapter/own-chapter.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import { listGaps, toRuleIdentifier } from '../../../../lib/exercise/gaps.ts';
+import { isExported } from '../../../../lib/exercise/typescript-ast.ts';
+import type { RuleInfo } from '../../../../lib/rules/rule.ts';
+import type { ParsedFile } from './parsed-file.ts';
+import {
+  findImportedName,
+  isImported,
+  keyOf,
+  listDeclarations,
+  parseFile,
+  refusalAt,
+  unwrap,
+  valueOf,
+} from './parsed-file.ts';
+
+/** A statement `const name = initializer` at the top level. */
+export interface Constant {
+  readonly name: string;
+  readonly statement: ts.VariableStatement;
+  readonly initializer: ts.Expression;
+  /** The constant's value, if it is exported. */
+  readonly value: unknown;
+}
+
+export interface OwnSolution {
+  readonly file: ParsedFile;
+  readonly node: Constant;
+  readonly assigned: readonly { readonly rule: RuleInfo; readonly constant: Constant }[];
+}
+
+/** Returns what only an own chapter has. */
+export function ownInfoOf({ name, own }: Chapter): OwnChapterInfo {
+  if (!own) throw new Error(`${name} is one of the book's chapters`);
+  return own;
+}
+
+/** Parses a file in the chapter's folder. `file` is a path such as `chapters/NAME/chapter.ts`. */
+export function parseChapterFile(chapter: Chapter, file: string): ParsedFile {
+  const path = relative('', join(ownInfoOf(chapter).folder, basename(file)));
+  return parseFile(path, readChapterFile(chapter, file));
+}
+
+/** Throws UsageError, with the place, if the solution has a shape that can't be blanked safely. */
+export function readOwnSolution(chapter: Chapter): OwnSolution {
+  const file = parseChapterFile(chapter, chapterRulesFile(chapter.name));
+  for (const statement of file.source.statements) requireDeclaration(file, statement);
+  const constants = listConstants(file, ownInfoOf(chapter).exports);
+
+  const node = constants.find(({ value }) => value === chapter.node);
+  if (!node) {
+    throw refusalAt(
+      file,
+      file.source,
+      "The chapter's node is not a constant that this file exports, so students can't get a blank of it. Write `export const myNode = …` here, and give exactly that to `chapterAfter`.",
+    );
+  }
+  requirePlainNode({ file, constants, rules: chapter.node.rules }, node.initializer);
+
+  const assigned = listGaps(chapter).map(({ rule }) => {
+    const constant = constants.find(({ value }) => value === rule);
+    if (constant) return { rule, constant };
+    throw refusalAt(
+      file,
+      node.statement,
+      `The assigned rule ${rule.name} is not a constant that this file exports, so it can't be blanked. Write \`export const ${toRuleIdentifier(rule.name)} = refine(…)\` or \`rule(…)\`, and list it unchanged in the node.`,
+    );
+  });
+  return { file, node, assigned };
+}
+
+/** The blank lacks any other statement, and so could behave differently from the solution. */
+function requireDeclaration(file: ParsedFile, statement: ts.Statement): void {
+  if (ts.isVariableStatement(statement)) {
+    if (statement.declarationList.declarations.length === 1) return;
+    throw refusalAt(
+      file,
+      statement,
+      'This statement declares several variables, and students may get only some of them. Give each one its own `const`.',
+    );
+  }
+
+  if (ts.isExportDeclaration(statement) || ts.isExportAssignment(statement)) {
+    throw refusalAt(
+      file,
+      statement,
+      "This kind of export can't go into the students' blank. Write `export const` at each declaration instead.",
+    );
+  }
+
+  const isDeclaration =
+    ts.isImportDeclaration(statement) ||
+    ts.isFunctionDeclaration(statement) ||
+    ts.isClassDeclaration(statement) ||
+    ts.isEnumDeclaration(statement) ||
+    ts.isInterfaceDeclaration(statement) ||
+    ts.isTypeAliasDeclaration(statement) ||
+    ts.isEmptyStatement(statement);
+  if (isDeclaration) return;
+  throw refusalAt(
+    file,
+    statement,
+    "This statement is neither an import nor a declaration, so it can't go into the students' blank. Delete it, or move it into a function.",
+  );
+}
+
+function listConstants({ source }: ParsedFile, exports: Record<string, unknown>): Constant[] {
+  return source.statements.filter(ts.isVariableStatement).flatMap((statement) => {
+    const [declaration] = statement.declarationList.declarations;
+    if (!declaration?.initializer || !ts.isIdentifier(declaration.name)) return [];
+
+    const name = declaration.name.text;
+    const value = isExported(statement) ? exports[name] : undefined;
+    return [{ name, statement, initializer: unwrap(declaration.initializer), value }];
+  });
+}
+
+interface NodeContext {
+  readonly file: ParsedFile;
+  readonly constants: readonly Constant[];
+  /** The rules of the chapter's node. */
+  readonly rules: readonly RuleInfo[];
+}
+
+function findConstant({ file, constants }: NodeContext, name: ts.Expression): Constant | undefined {
+  if (!ts.isIdentifier(name)) return undefined;
+
+  const declarations: ts.Node[] = listDeclarations(file, name).map(({ parent }) => parent.parent);
+  return constants.find(({ statement }) => declarations.includes(statement));
+}
+
+const unknownShapeAt = ({ file }: NodeContext, node: ts.Node) =>
+  refusalAt(
+    file,
+    node,
+    "Students get the code that builds the node, and this code could hold a part of an assigned rule. Build the node only from named rules, with `replacing`, `inserting`, `nodeFromRules`, and `.without('rule-name')`.",
+  );
+
+/** Accepts an imported node, `{ init, rules }`, and what our functions derive from those. */
+function requirePlainNode(context: NodeContext, wrapped: ts.Expression): void {
+  const expression = unwrap(wrapped);
+  if (isImported(context.file, expression)) return;
+
+  const constant = findConstant(context, expression);
+  if (constant) return requirePlainNode(context, constant.initializer);
+  if (ts.isCallExpression(expression)) return requirePlainCall(context, expression);
+  if (!ts.isObjectLiteralExpression(expression)) throw unknownShapeAt(context, expression);
+
+  for (const field of expression.properties) {
+    const value = valueOf(field);
+    if (ts.isSpreadAssignment(field)) requirePlainNode(context, field.expression);
+    else if (keyOf(field) === 'rules' && value) requirePlainList(context, value);
+    else if (keyOf(field) !== 'init') throw unknownShapeAt(context, field);
+  }
+}
+
+function requirePlainCall(context: NodeContext, call: ts.CallExpression): void {
+  const { expression: callee } = call;
+  const [base, ...others] = call.arguments;
+  if (!base) throw unknownShapeAt(context, call);
+
+  if (ts.isPropertyAccessExpression(callee) && callee.name.text === 'without') {
+    if (!call.arguments.every(ts.isStringLiteralLike)) throw unknownShapeAt(context, call);
+    return requirePlainNode(context, callee.expression);
+  }
+
+  const name = findImportedName(context.file, callee) ?? '';
+  if (!['replacing', 'inserting', 'nodeFromRules'].includes(name)) {
+    throw unknownShapeAt(context, ts.isPropertyAccessExpression(callee) ? callee.name : call);
+  }
+
+  requirePlainNode(context, base);
+  // The last argument of `inserting` is a position.
+  const rules = name === 'inserting' ? others.slice(0, 1) : others;
+  for (const rule of rules) requireListItem(context, rule);
+}
+
+/** Accepts an array of named rules, and the `rules` of another node. */
+function requirePlainList(context: NodeContext, wrapped: ts.Expression): void {
+  const list = unwrap(wrapped);
+  const constant = findConstant(context, list);
+  if (constant) return requirePlainList(context, constant.initializer);
+
+  if (ts.isPropertyAccessExpression(list) && list.name.text === 'rules') {
+    return requirePlainNode(context, list.expression);
+  }
+
+  if (!ts.isArrayLiteralExpression(list)) throw unknownShapeAt(context, list);
+  for (const item of list.elements) requireListItem(context, item);
+}
+
+function requireListItem(context: NodeContext, item: ts.Expression): void {
+  if (ts.isSpreadElement(item)) return requirePlainList(context, item.expression);
+  if (isImported(context.file, item)) return;
+
+  // A rule that a later `replacing` overrides, such as a first try, is not among the node's rules.
+  const value = findConstant(context, item)?.value;
+  if (context.rules.some((rule) => rule === value)) return;
+  throw refusalAt(
+    context.file,
+    item,
+    "Students get the code that builds the node, so it may list only rules that are imported, or that this file exports and the finished node has. Declare this rule with `export const`, and list it by that name. If the finished node doesn't have it, leave it out.",
+  );
+}
