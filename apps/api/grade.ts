@@ -11,6 +11,7 @@ import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { isFeatureName } from '../../chapters/teaching/features.ts';
 import { featureNames } from '../../chapters/teaching/feature-names.ts';
 import { resolveAssignmentPoints } from '../grader/course/points.ts';
+import { findLoadedOwnChapter, loadOwnChapter } from '../own-chapter/load.ts';
 import type { Property } from '../../lib/checks/property.ts';
 import { assessNode } from '../../lib/grader/assess.ts';
 import type { PassedRuns } from '../../lib/grader/judge/lookahead.ts';
@@ -21,7 +22,12 @@ import type { RaftNode } from '../../lib/node/contract.ts';
 import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
 import type { Report, Score } from '../../lib/grader/report/report.ts';
-import { isPassed, redactHiddenTests, computeScore } from '../../lib/grader/report/report.ts';
+import {
+  isPassed,
+  markEstimate,
+  redactHiddenTests,
+  computeScore,
+} from '../../lib/grader/report/report.ts';
 import { formatTextReport } from '../../lib/grader/report/text.ts';
 import { withErrorLocations } from '../../lib/student-code/own-frames.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
@@ -31,16 +37,28 @@ import type { StateFor } from './states.ts';
 
 /**
  * What to grade against: a chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`,
- * `'figure-2,prevote'`), or a milestone of the capstone (`'capstone-elect'`).
+ * `'figure-2,prevote'`), a milestone of the capstone (`'capstone-elect'`), or the path of your own
+ * chapter's folder (`'./21-witness'`), whose code then runs without a sandbox.
  */
 export type Against = number | string;
 
 /** Returns the assignment that a user means. Throws if there is no such assignment. */
 export function assignmentOf(against: Against): Assignment {
   const input = String(against);
-  const assignment = findChapterOrFeatures(input) ?? milestones.find(({ name }) => name === input);
+  if (/[\\/]/.test(input)) return loadOwnChapter(input);
+
+  // A number or a name never loads an own chapter, but finds one that was named by its path.
+  const assignment =
+    findChapterOrFeatures(input) ??
+    milestones.find(({ name }) => name === input) ??
+    findLoadedOwnChapter(input);
   if (assignment) return assignment;
 
+  if (/^[2-9]\d(-|$)/.test(input)) {
+    throw new Error(
+      `The chapter '${input}' is not loaded. For a chapter of your own, give the path of its folder, such as './21-witness', or run the suite with \`raft-notebook test SUITE --chapter FOLDER\`.`,
+    );
+  }
   throw new Error(
     `Expected a chapter from 1 to ${chapters.length}, or a list of features (any of ${featureNames.join(',')}), but got '${input}'.`,
   );
@@ -62,9 +80,12 @@ function findChapterOrFeatures(input: string): Assignment | undefined {
 export const properties = (against: Against): readonly Property[] =>
   listSafetyProperties(assignmentOf(against).rubric);
 
-/** Returns the node of our reference solution. */
-export const solution = <Name extends Against>(against: Name): Solution<StateFor<Name>> =>
-  assignmentOf(against).node;
+/** Returns the node of the reference solution. Throws for a handout, which has none. */
+export function solution<Name extends Against>(against: Name): Solution<StateFor<Name>> {
+  const { name, node, own } = assignmentOf(against);
+  if (own?.recorded) throw new Error(`This folder of ${name} is a handout, so it has no solution.`);
+  return node;
+}
 
 export interface Grade extends Report, Score {
   /** Whether every test passed. */
@@ -92,7 +113,7 @@ export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grad
 
   const stageNames = stages.map(({ name }) => name);
   const tests = assignPoints(resolveAssignmentPoints(stages), stageNames, results);
-  const report = { submission: 'the node', seed, tests };
+  const report = { submission: 'the node', seed, tests, ...markEstimate(stages, tests) };
 
   // The capstone's report also says which milestone to work on next.
   return toGrade(against === capstone ? inStages(stages, report) : report);

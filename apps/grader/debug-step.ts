@@ -37,11 +37,11 @@ function setBreakpoints(functions: readonly unknown[]): void {
 async function runRequest(
   program: string,
   file: string,
-  { place }: DebugStepOptions,
+  { place, chapterFolder }: DebugStepOptions,
 ): Promise<void> {
   const { init, step } = JSON.parse(readFileSync(file, 'utf8')) as Request;
   const { loadForDebugger } = await import('./debug/load-for-debugger.ts');
-  const { node, stops } = await loadForDebugger(program, place);
+  const { node, stops } = await loadForDebugger(program, place, chapterFolder);
   const callNode = inside({ node });
 
   // If the node is built from rules, its methods are our code, and `stops` lists the student's

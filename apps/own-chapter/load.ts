@@ -34,9 +34,11 @@ export function loadOwnChapter(path: string): Assignment {
   return chapter;
 }
 
-/** Returns the latest chapter of this name that this thread has loaded. It loads nothing. */
+/** Returns the latest chapter of this name or number that this thread has loaded. It loads none. */
 export const findLoadedOwnChapter = (name: string): Assignment | undefined =>
-  [...chaptersByFolder.values()].findLast((chapter) => chapter.name === name);
+  [...chaptersByFolder.values()].findLast(
+    (chapter) => chapter.name === name || String(parseChapterNumber(chapter.name)) === name,
+  );
 
 function readChapter(folder: string): Assignment {
   const name = basename(folder);

@@ -8,6 +8,7 @@
 // 3. capstone.ts words the result for the capstone, the Raft that a student writes from scratch.
 // 4. test.ts is the `test` command. Its helpers are test-trace.ts, test-suites.ts, and
 //    used-by-path.ts.
+// 5. own-chapter.ts decides when the two commands load a chapter that an instructor has written.
 
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
@@ -43,7 +44,7 @@ export const createGradeCommand = (
     )
     .option(
       '--chapter <chapter>',
-      `grade only the given chapter, \`capstone\`, or capstone milestone (${milestoneNames.join(', ')}); can be repeated`,
+      `grade only the given chapter, the folder of a course's own chapter, \`capstone\`, or capstone milestone (${milestoneNames.join(', ')}); can be repeated`,
       (text, others: RawGradeFlags['chapter'] = []) => [...others, text],
     )
     .option(

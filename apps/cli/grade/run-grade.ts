@@ -10,7 +10,7 @@ import { gradedChapters } from '../../../chapters/chapters.ts';
 import { makeFolder } from '../../../lib/files/make-folder.ts';
 import { formatClassroomOutput } from '../../../lib/grader/report/classroom.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
-import { reportFormats } from '../../../lib/grader/report/formats.ts';
+import { isPlatformFormat, reportFormats } from '../../../lib/grader/report/formats.ts';
 import { formatTextReport } from '../../../lib/grader/report/text.ts';
 import { isStream, writeAtomically } from '../../../lib/trace/files.ts';
 import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
@@ -99,6 +99,7 @@ async function gradeChoice(
   workers: Workers,
 ): Promise<GradingOutcome> {
   if (choice.warning) console.error(choice.warning);
+  for (const assignment of choice.asked.chapters) assertOwnChapterFits(assignment, flags);
   if (flags.solution) return gradeSolution(choice, flags, workers);
   if (choice.isLocalCapstone) return gradeLocalCapstone(choice, flags, workers);
 
@@ -110,6 +111,24 @@ async function gradeChoice(
 
   const grade = flags.all ? gradeClass : gradeOneSubmission;
   return grade({ path, commands }, { ...choice, asked }, flags, workers);
+}
+
+function assertOwnChapterFits({ name, own }: Assignment, { format, all, solution }: Flags): void {
+  if (!own) return;
+
+  if (format === 'classroom50') {
+    throw new UsageError(
+      `Classroom 50 publishes a course's files, so students could read the solution of ${name}. Nothing was graded. Download the submissions, and grade them with \`--all\` on your own computer.`,
+    );
+  }
+
+  // The other formats go to a platform, which would record an estimate as the grade.
+  const needsSolution = all === true || solution === true || isPlatformFormat(format);
+  if (own.recorded && needsSolution) {
+    throw new UsageError(
+      `The folder ${formatSubmissionPath(own.folder)} is a handout, which lacks the solution, and can only estimate points. Nothing was graded. Pass the instructor's folder of ${name} as \`--chapter\`.`,
+    );
+  }
 }
 
 function chooseSandboxPolicy(paths: readonly string[], flags: Flags): SandboxPolicy {
@@ -194,6 +213,7 @@ async function gradeOneSubmission(
   const open = () => openSubmission(target, asked, flags, scratchFolder);
   if (asked.sandboxesCommands) {
     assertIsNotCourse(path, flags.course);
+    for (const { own } of asked.chapters) assertIsNotCourse(path, own?.folder);
     await assertSomeProgramStarts([open]).finally(removeScratchFolder);
   }
 

@@ -1,6 +1,7 @@
 // Decides how many points each test is worth. A manifest maps each assignment to its tests' points.
-// It comes from a course's points.json, or from ours in chapters/. An assignment that is no
-// chapter, such as a list of features, gets default points if the manifest does not list it.
+// It comes from a course's points.json, or from ours in chapters/. An assignment that is not one
+// of our chapters, such as a list of features or an instructor's own chapter, gets default points
+// if the manifest does not list it.
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
@@ -22,11 +23,19 @@ export const readPointsManifest = (path: string, shownAs = path): PointsManifest
 export const readDefaultPoints = (): PointsManifest =>
   readPointsManifest(join(packageRoot, pointsFile), pointsFile);
 
-/** Each test is worth 5 points, except safety, which is worth as much as all others together. */
-function computeDefaultPoints(assignment: Assignment): Map<string, number> {
-  const tests = listRubricTests(assignment);
+/**
+ * Each test is worth 5 points, except safety, which is worth as much as all others together. Our
+ * chapters' attacks are left out here, because `addAttackPoints` gives them a share of that.
+ */
+export function computeDefaultPoints(
+  assignment: Assignment,
+  courseTests: readonly string[] = [],
+): Map<string, number> {
+  const builtIn = assignment.own ? listGradedTests(assignment) : listRubricTests(assignment);
+  // A course's test may have the name of an attack's test, which it then replaces.
+  const names = [...new Set([...builtIn.map(({ name }) => name), ...courseTests])];
   return new Map(
-    tests.map((test) => [test.name, test === safetyTest ? 5 * (tests.length - 1) : 5]),
+    names.map((name) => [name, name === safetyTest.name ? 5 * (names.length - 1) : 5]),
   );
 }
 
@@ -42,10 +51,10 @@ export function resolveAssignmentPoints(
   const points = new Map(written.chapters);
   for (const assignment of assignments) {
     // A list of features or a milestone borrows a chapter, named in `standsIn`. A chapter does not.
-    const isChapter = assignment.standsIn === undefined;
+    const isOurChapter = assignment.standsIn === undefined && assignment.own === undefined;
     let listed = points.get(assignment.name);
-    if (!listed && !isChapter) listed = computeDefaultPoints(assignment);
-    // A chapter gets no default here. `loadCourse` reports a chapter that is not listed.
+    if (!listed && !isOurChapter) listed = computeDefaultPoints(assignment);
+    // Our chapters get no default here. `loadCourse` reports one that is not listed.
     if (!listed) continue;
 
     const withRubric = addUnlistedTests(listed, listRubricTests(assignment));

@@ -25,6 +25,7 @@ import { nodeFromRules } from '../../../lib/rules/node.ts';
 import type { Protocol } from '../../../lib/rules/rule.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
 import { fillInExercise } from '../../generate/exercises/exercises.ts';
+import { loadOwnChapter } from '../../own-chapter/load.ts';
 import { openSubmissionAtPath, allowReferenceRuleImports } from '../submission/submissions.ts';
 
 type Stops = Record<keyof RaftNode, unknown[]>;
@@ -33,8 +34,13 @@ type Stops = Record<keyof RaftNode, unknown[]>;
  * Reads the file anew, so that a fix can be tried on the same step. `modulePath` is where the
  * grader had put the file, and so identifies the chapter. Throws if the file cannot be loaded.
  */
-export async function loadForDebugger(path: string, modulePath: string | undefined) {
-  const chapter = gradedChapters.find((each) => exerciseFile(each) === `${modulePath}.ts`);
+export async function loadForDebugger(
+  path: string,
+  modulePath: string | undefined,
+  chapterFolder?: string,
+) {
+  const chapters = chapterFolder === undefined ? gradedChapters : [loadOwnChapter(chapterFolder)];
+  const chapter = chapters.find((each) => exerciseFile(each) === `${modulePath}.ts`);
   const submission =
     chapter && allowReferenceRuleImports(await openSubmissionAtPath(path, { chapters: [chapter] }));
   const submitted = chapter && submission?.exercises.get(chapter)?.submitted;

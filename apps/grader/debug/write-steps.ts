@@ -22,6 +22,8 @@ import type { RunOutputOptions } from './write-run.ts';
 export interface DebugStepOptions {
   /** The module path at which the grader has put the file, which decides what its imports mean. */
   readonly place: string | undefined;
+  /** The folder of the own chapter that the user has named for the grading, if any. */
+  readonly chapterFolder?: string | undefined;
   /** Whether to ask before running the file outside the sandbox. */
   readonly asksFirst: boolean | undefined;
 }
@@ -112,7 +114,7 @@ export function writeDebugSteps(
   { folder, program, asksFirst }: RunOutputOptions,
   subfolder: string,
   suspects: readonly number[],
-  place?: DebugStepOptions['place'],
+  graded: Omit<DebugStepOptions, 'asksFirst'> = { place: undefined },
 ): Pick<TestResult, 'debug'> {
   const [step, other] = suspects.map((suspect) =>
     [...requests.keys()].findLast((each) => each <= suspect),
@@ -130,7 +132,7 @@ export function writeDebugSteps(
     if (/^\d+\.json$/.test(file)) rmSync(join(stepsFolder, file));
   }
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
-  writeFileSync(join(stepsFolder, name), text({ place, asksFirst }));
+  writeFileSync(join(stepsFolder, name), text({ ...graded, asksFirst }));
 
   // Our script for TypeScript asks by itself. Another debugger starts only after a yes to ask.cjs.
   let question = '';

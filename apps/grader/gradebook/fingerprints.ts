@@ -4,6 +4,7 @@
 
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
 import { readPackageFile } from '../../../lib/files/root.ts';
@@ -39,11 +40,13 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
   const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
   const pointsByChapter = resolveAssignmentPoints(assignments, course.points).chapters;
   const chapterSettings = await Promise.all(
-    assignments.map(async ({ name }) => [
+    assignments.map(async ({ name, own }) => [
       name,
       [...(pointsByChapter.get(name) ?? [])],
       course.hidden.filter((id) => id.startsWith(`${name}/`)),
-      await hashSuite(course.suites.get(name)),
+      await hashWithImports(course.suites.get(name)),
+      // The version stands for our chapters. An own chapter's chapter.ts imports its solution.
+      ...(own ? [await hashWithImports(join(own.folder, 'chapter.ts'))] : []),
     ]),
   );
   const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };
@@ -55,8 +58,8 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
   return sha256(JSON.stringify([version, seed, chapterSettings, course.visibility, options]));
 }
 
-/** Hashes the file with a teacher's own tests, and the files that it imports. */
-async function hashSuite(file: string | undefined): Promise<string[]> {
+/** Hashes a file of the teacher's, such as a suite of tests, and the files that it imports. */
+async function hashWithImports(file: string | undefined): Promise<string[]> {
   if (file === undefined) return [];
   const { listImportedFiles } = await import('../../../lib/grader/in-process/trusted.ts');
   return (await listImportedFiles(file)).map((each) => sha256(readFileSync(each)));

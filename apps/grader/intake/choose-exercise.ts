@@ -5,7 +5,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
+import { chapterRulesFile, exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
+import { readChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines, listGaps } from '../../../lib/exercise/gaps.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
@@ -21,6 +22,8 @@ import { chooseAmong, hasStem, normalizeCode, readCandidates } from './choose-fi
 import type { LocatedFile } from './contents.ts';
 import { createOurFolderMatcher, isClone } from './contents.ts';
 import { isScriptFileName, originalStemOf, stemOf } from './sources.ts';
+import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
+import { isOwnChapterName } from '../course/own-chapters.ts';
 
 /** A file's path must name the chapter, unless this is the only chapter that is graded. */
 export async function chooseExerciseFile(
@@ -28,10 +31,11 @@ export async function chooseExerciseFile(
   files: readonly LocatedFile[],
   isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
+  const blank = readBlank(chapter);
   const assigned: AssignedFile = {
     folder: `chapters/${chapter.name}`,
     stems: ['exercise', chapter.name],
-    isUntouched: (text) => isUntouchedExercise(chapter, text),
+    isUntouched: (text) => isUntouchedExercise(chapter, text, blank),
   };
   const isNamed = (found: LocatedFile) => isCalledExercise(found) || hasStem(found, assigned.stems);
 
@@ -89,8 +93,10 @@ function listPossibleScripts(
     // A clone has many nodes that the student didn't write.
     if (isInClone && !isCalledExercise(found) && !hasStem(found, [chapter.name])) return false;
 
-    const named = findChapterInPath(path);
+    const named = findChapterInPath(path, [...chapters, chapter]);
     if (named) return named.name === chapter.name;
+    // A project may have the handout of an instructor's own chapter that is not graded now.
+    if (path.at(-3) === 'chapters' && isOwnChapterName(path.at(-2) ?? '')) return false;
     // Our own `chapters/exercise-plans.ts` is no exercise.
     return isOnlyChapter && !(isInClone && path.includes('chapters'));
   });
@@ -98,18 +104,29 @@ function listPossibleScripts(
 
 /**
  * Chapter 13's exercise only edits an earlier node, with the functions of lib/rules/node.ts. A
- * helper may import the types from there.
+ * helper may import the types from there. The exercise of an own chapter imports those functions
+ * from the package.
  */
 const looksLikeExercise = (text: string) =>
   looksLikeNode(text) ||
   [...parseModuleOutline(text).imports.values()].some(({ from = '' }) =>
     stemOf(from).endsWith('/rules/node'),
-  );
+  ) ||
+  ['replacing', 'inserting'].some((name) => parseModuleOutline(text).imports.has(name));
 
-function isUntouchedExercise(chapter: Chapter, text: string): boolean {
+/** Returns the exercise as students get it. */
+function readBlank(chapter: Chapter): string {
+  if (!chapter.own) return readPackageFile(exerciseFile(chapter));
+  // A handout's exercise.ts is the student's work, but its file of rules is a second blank.
+  if (chapter.own.recorded) return readChapterFile(chapter, chapterRulesFile(chapter.name));
+
+  return '';
+}
+
+function isUntouchedExercise(chapter: Chapter, text: string, blank: string): boolean {
   const code = normalizeCode(text);
   if (code === '') return true;
-  if (code !== normalizeCode(readPackageFile(exerciseFile(chapter)))) return false;
+  if (code !== normalizeCode(blank)) return false;
 
   // If the grader runs in the student's own clone, our file is the one that they have edited.
   return findTodoLines(text).size >= listGaps(chapter).length;
@@ -118,9 +135,15 @@ function isUntouchedExercise(chapter: Chapter, text: string): boolean {
 /** Whether a file came with the chapter, such as its `bug.ts` or our solution. */
 function isOurChapterFile(chapter: Chapter, { found, text }: CandidateFile): boolean {
   const ourFile = `chapters/${chapter.name}/${found.file.name}`;
-  if (isCalledExercise(found) || !existsSync(join(packageRoot, ourFile))) return false;
-
   const isInChapterFolder = found.enclosingFolders.at(-1)?.name === chapter.name;
+  // In a handout, the file with the solution's name is a second blank.
+  if (chapter.own) {
+    const isHandedOut =
+      found.file.name === 'chapter.ts' || ourFile === chapterRulesFile(chapter.name);
+    return isHandedOut && isInChapterFolder;
+  }
+
+  if (isCalledExercise(found) || !existsSync(join(packageRoot, ourFile))) return false;
   return isInChapterFolder || normalizeCode(text) === normalizeCode(readPackageFile(ourFile));
 }
 
@@ -138,10 +161,17 @@ export function isImported(found: LocatedFile, importers: readonly CandidateFile
 }
 
 /** Finds the chapter whose name is in a folder's or the file's name. The innermost name wins. */
-export const findChapterInPath = (path: readonly string[]): Chapter | undefined =>
+export const findChapterInPath = (
+  path: readonly string[],
+  among: readonly Chapter[] = chapters,
+): Chapter | undefined =>
   path
-    .map((segment) => chapters.find(({ name }) => segment.toLowerCase().includes(name)))
+    .map((segment) => among.find(({ name }) => segment.toLowerCase().includes(name)))
     .findLast((chapter) => chapter !== undefined);
+
+/** Whether this names one of our chapters, or an own chapter that the user has asked for. */
+export const isChapterName = (name: string): boolean =>
+  chapters.some((each) => each.name === name) || findLoadedOwnChapter(name)?.name === name;
 
 export const isCalledExercise = ({ file }: LocatedFile): boolean =>
   /exercise(?!s)/i.test(file.name);

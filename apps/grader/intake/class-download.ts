@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { parse, resolve } from 'node:path';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { findChapterInPath } from './choose-exercise.ts';
+import { isChapterName } from './choose-exercise.ts';
 import type { IntakeFolder, IntakeItem } from './items.ts';
 import {
   createVirtualFolder,
@@ -133,8 +133,7 @@ async function listUnwrappedItems(
 
 async function looksLikeOneStudent(items: readonly IntakeItem[]): Promise<boolean> {
   const hasProjectName = ({ name }: IntakeItem) =>
-    /^(exercise\b|chapters$|package\.json$)/i.test(name) ||
-    findChapterInPath([name])?.name === name;
+    /^(exercise\b|chapters$|package\.json$)/i.test(name) || isChapterName(name);
   return items.some(hasProjectName) || (await findProjectWork(items)) !== undefined;
 }
 

@@ -4,7 +4,7 @@
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
-import { isCalledExercise, findChapterInPath } from './choose-exercise.ts';
+import { isCalledExercise, isChapterName, findChapterInPath } from './choose-exercise.ts';
 import { maxCandidateFiles } from './choose-file.ts';
 import type { StudentUpload } from './class-download.ts';
 import { listStudentUploads } from './class-download.ts';
@@ -136,7 +136,7 @@ function isGenericName(name: string): boolean {
   const stem = originalStemOf(name.replace(/\.(py|go)(\.txt)?$/i, ''));
   const genericStems =
     /^(exercise|raft|main|chapters|capstone|src|lib|dist|build|tests?|suites|vendor|graded)$/;
-  return genericStems.test(stem) || findChapterInPath([stem])?.name === stem;
+  return genericStems.test(stem) || isChapterName(stem);
 }
 
 /** For an import of `./lib/util.ts`, the list includes `lib` and `util`. */

@@ -3,7 +3,7 @@
 // "work", such as `chapters/` or `raft.py`, and no item that may be a classmate's.
 
 import { looksLikeNode } from '../../../lib/exercise/module-outline.ts';
-import { findChapterInPath } from './choose-exercise.ts';
+import { isChapterName } from './choose-exercise.ts';
 import { unsupportedArchivePattern } from './contents.ts';
 import type { IntakeFile, IntakeFolder, IntakeItem } from './items.ts';
 import { isJunkFile, isSupportedArchive } from './items.ts';
@@ -13,7 +13,7 @@ import { peekAtSubmittedFile } from './sources.ts';
 
 /** Whether a project keeps its work in a folder of this name. */
 export const isWorkFolder = (name: string): boolean =>
-  /^(chapters|capstone|src)$/.test(name) || findChapterInPath([name])?.name === name;
+  /^(chapters|capstone|src)$/.test(name) || isChapterName(name);
 
 const workFilePattern = /^(exercise|raft|node|main)\.\w+$/i;
 

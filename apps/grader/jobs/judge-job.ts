@@ -28,12 +28,15 @@ import { locateForbiddenGlobal } from './forbidden-global.ts';
 import { JobCancelledError, StepWatchdog } from './step-watchdog.ts';
 import { createProcessRunner, createScriptRunner } from './runner.ts';
 import { shareRuns } from './shared-runs.ts';
+import { loadOwnChapter } from '../../own-chapter/load.ts';
 
 type Notify = (interim: InterimMessage) => void;
 
 export async function judgeJob(job: GradingJob, notify: Notify = () => {}): Promise<JobResult> {
-  const assignment = assignmentNamed(job.chapter);
-  if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
+  const { chapter, chapterFolder } = job;
+  const assignment =
+    chapterFolder === undefined ? assignmentNamed(chapter) : loadOwnChapter(chapterFolder);
+  if (!assignment) throw new Error(`there is no chapter ${chapter}`);
   const judged = await loadAndJudge(assignment, job, notify);
   if (!('results' in judged)) return judged;
   return { ...judged, results: withWrongChapterNote(judged.results, assignment, job) };

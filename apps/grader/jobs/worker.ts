@@ -6,6 +6,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { HostMemoryError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
 import { StepWatchdog } from './step-watchdog.ts';
+import { ChapterCodeError } from '../../../lib/grader/judge/chapter-code.ts';
 
 export async function runGradingJob(
   job: GradingJob,
@@ -24,7 +25,9 @@ export async function runGradingJob(
   } catch (error) {
     // The job that judges this program will fail to load it, and report the same problem.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
-    if (error instanceof HostMemoryError) return { failed: error.message, hasNoRoom: true };
+    if (error instanceof HostMemoryError || error instanceof ChapterCodeError) {
+      return { failed: error.message, isUsageError: true };
+    }
     return { failed: error instanceof Error ? error.message : String(error) };
   }
 }

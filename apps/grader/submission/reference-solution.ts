@@ -3,10 +3,12 @@
 // Its files can't simply be handed in: a chapter's solution may import other rules of that chapter,
 // which a student's file may not do. This submission may, because we write its whole text.
 
+import { posix } from 'node:path';
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../lib/chapter/assignment.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
+import { readChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { buildSubmittedFromText } from '../intake/imports.ts';
 import type { FoundProgram, Submission } from './submissions.ts';
@@ -15,7 +17,7 @@ const withoutPreVoteFile = 'chapters/teaching/without-pre-vote.ts';
 
 /** Hands in, for each assignment, the node on which a course's tests are tried. */
 export const buildReferenceSubmission = (assignments: readonly Assignment[]): Submission => ({
-  title: 'our solution',
+  title: assignments.some(({ own }) => own) ? 'the solution' : 'our solution',
   chapters: assignments,
   exercises: new Map(assignments.map((assignment) => [assignment, programFor(assignment)])),
 });
@@ -23,6 +25,8 @@ export const buildReferenceSubmission = (assignments: readonly Assignment[]): Su
 function programFor(assignment: Assignment): FoundProgram {
   const chapter = chapterOf(assignment);
   const file = chapterRulesFile(chapter.name);
+  if (chapter.own) return handInOwnSolution(chapter, file);
+
   const text = [
     `import { ${exportNameOf(chapter)} as node } from 'raft-notebook/${file}';`,
     `import { withoutPreVote } from 'raft-notebook/${withoutPreVoteFile}';`,
@@ -33,6 +37,14 @@ function programFor(assignment: Assignment): FoundProgram {
   const { place, root } = buildSubmittedFromText(chapter, text);
   const files = new Map([[place, { name: file, text }]]);
   return { submitted: { files, place, root, allowed: [file, withoutPreVoteFile] }, notes: [] };
+}
+
+/** An instructor's solution is one file, which must pass under the same rules as a student's. */
+function handInOwnSolution(chapter: Chapter, file: string): FoundProgram {
+  const text = readChapterFile(chapter, file);
+  const submitted = buildSubmittedFromText(chapter, text);
+  const files = new Map([[submitted.place, { name: posix.relative('chapters', file), text }]]);
+  return { submitted: { ...submitted, files }, notes: [] };
 }
 
 function exportNameOf({ name, node }: Chapter): string {

@@ -3,6 +3,7 @@
 // of `--exec` and `--build` run there only if the grading asks for it; see sandbox-trial.ts.
 
 import { dirname, resolve } from 'node:path';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { NotRunError } from '../intake/items.ts';
 import type { Sandbox } from './bubblewrap.ts';
 import { findSandboxProblem } from './bubblewrap.ts';
@@ -17,6 +18,8 @@ export interface SandboxPolicy {
   readonly sandboxesCommands?: boolean;
   /** Where the course, the submissions, the results, and the failing runs are. */
   readonly privatePaths?: readonly string[];
+  /** What is graded. The folder of an instructor's own chapter is private, too. */
+  readonly chapters?: readonly Assignment[];
 }
 
 /** How a program was put into the sandbox. */
@@ -35,10 +38,11 @@ export const unsandboxedAdvice =
 /** Lists one student's path, and the folder around it, where the classmates' work may lie. */
 export const withSurroundings = (path: string): string[] => [path, dirname(resolve(path))];
 
-export function buildSandbox({ privatePaths = [] }: SandboxPolicy): Sandbox {
+export function buildSandbox({ privatePaths = [], chapters = [] }: SandboxPolicy): Sandbox {
   // The folder around /usr/app is /usr, without which no program starts.
   const systemPaths = listSystemPaths();
-  const paths = privatePaths.map((path) => resolve(path));
+  const chapterFolders = chapters.flatMap(({ own }) => own?.folder ?? []);
+  const paths = [...privatePaths, ...chapterFolders].map((path) => resolve(path));
   return { hiddenPaths: paths.filter((path) => !systemPaths.includes(path)) };
 }
 

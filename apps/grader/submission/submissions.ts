@@ -35,6 +35,7 @@ import { assertNotTied } from '../intake/choose-file.ts';
 import {
   chooseExerciseFile,
   isCalledExercise,
+  isChapterName,
   findChapterInPath,
 } from '../intake/choose-exercise.ts';
 import type { SubmissionContents, LocatedFile } from '../intake/contents.ts';
@@ -242,8 +243,7 @@ function listProjectFoldersAround(path: string): IntakeFolder[] {
   const name = basename(resolve(path));
   const parent = dirname(resolve(path));
   if (name === 'chapters') return openIfFolder(parent);
-  const isChapterFolder = findChapterInPath([name])?.name === name;
-  if (!isChapterFolder) return [];
+  if (!isChapterName(name)) return [];
 
   const outerFolders = basename(parent) === 'chapters' ? listProjectFoldersAround(parent) : [];
   return [...outerFolders, ...openIfFolder(parent)];

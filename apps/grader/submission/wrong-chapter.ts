@@ -32,7 +32,7 @@ export function findOtherChapter(graded: Assignment, text: string): Chapter | un
 
 /** Lists the names under which our solution of a chapter exports any of these values. */
 function listExportNames(chapter: Chapter, values: readonly unknown[]): string[] {
-  return Object.entries(solutions[chapter.name] ?? {})
+  return Object.entries(chapter.own?.exports ?? solutions[chapter.name] ?? {})
     .filter(([, value]) => values.includes(value))
     .map(([name]) => name);
 }

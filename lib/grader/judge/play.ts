@@ -14,6 +14,7 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { findFloodReason, MissedGoalError, createTrialRun } from '../../trials/trial.ts';
+import { rethrowIfFromChapter } from './chapter-code.ts';
 import type { Plan } from './plans.ts';
 import { runPolicies } from './run-policies.ts';
 
@@ -126,6 +127,10 @@ function playMonitored(
     script.play(run, seed, plan.abilities ?? rubric.abilities);
     isComplete = nodeThrows.length === 0 && !monitor.unread;
   } catch (error) {
+    // Once the node has thrown or broken a check, a script can't be expected to cope with it.
+    const hasNodeFailed = nodeThrows.length > 0 || monitor.hasStopped;
+    if (!hasNodeFailed) rethrowIfFromChapter(error);
+
     // A missed deadline counts only in a run with a goal, and not after damage that the protocol
     // itself allows.
     const deadlinesCount = goal !== undefined && !monitor.isExcused;
@@ -193,7 +198,8 @@ class RunMonitor {
         if (check.property === property) this.recordViolation(check, violation);
       }
     };
-    const onPropertyThrows = (_error: unknown, property: Property) => {
+    const onPropertyThrows = (error: unknown, property: Property) => {
+      rethrowIfFromChapter(error);
       this.held.delete(property);
       this.unread ??= this.checks.find(
         (check) => check.property === property && isAboutSafety(check),

@@ -5,6 +5,7 @@
 
 import type { AttackResult } from '../../exercise/attack-progress.ts';
 import type { Problem } from '../../exercise/problem.ts';
+import type { Assignment } from '../../chapter/assignment.ts';
 
 /** The rule that governs what a node did wrong. */
 export interface BlamedRule {
@@ -123,6 +124,8 @@ export interface Report {
   readonly student?: string;
   /** Set if the error leaves the submission without a grade, and not with 0 points. */
   readonly isUngraded?: true;
+  /** Set if the instructor's grading may give other points, because this one used a handout. */
+  readonly isEstimate?: true;
   /** Why the submission could not run at all. Then every test is `missing`. */
   readonly error?: string;
   /** The file with the exercise of each chapter, where there is one. */
@@ -133,6 +136,18 @@ export interface Report {
 }
 
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
+
+/**
+ * A handout lacks the solution, without which an attack can't tell one rule from the others. So its
+ * points are exact only if every test passes.
+ */
+export function markEstimate(
+  assignments: readonly Assignment[],
+  tests: readonly TestResult[],
+): Pick<Report, 'isEstimate'> {
+  const usesHandout = assignments.some(({ own }) => own?.recorded);
+  return usesHandout && !tests.every(isPassed) ? { isEstimate: true } : {};
+}
 
 export interface Score {
   readonly points: number;

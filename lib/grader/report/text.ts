@@ -272,13 +272,17 @@ function wrapInMargin(line: string, margin: string): string[] {
   });
 }
 
-function formatScoreLines({ seed, tests }: Report): string[] {
+const estimateNotice =
+  "These points are an estimate until every test passes, because a handout lacks the solution. Your instructor's grading may also have more tests.";
+
+function formatScoreLines({ seed, tests, isEstimate }: Report): string[] {
   const count = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
   const counts = `${count('passed')} passed, ${count('failed')} failed, ${count('missing')} never ran`;
   const isSuccess = tests.length > 0 && tests.every(isPassed);
   return [
     ...describeWaitForSafety(tests),
     applyStyle(isSuccess ? 'good' : 'bad', `${formatScore(tests)}: ${counts}.`),
+    ...(isEstimate ? wrapToColumns(estimateNotice, maxColumns) : []),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];
 }
