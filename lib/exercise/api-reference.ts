@@ -71,18 +71,20 @@ export function buildApiReference(
   return entries;
 }
 
-/** Lists all public members of a type, such as those of the log with the prefix `me.log.`. */
+/** Lists public members of a type, such as those of the log with the prefix `me.log.`. */
 export function listMemberEntries(
   checker: ts.TypeChecker,
   prefix: string,
   type: ts.Type,
+  isWanted: (member: ts.Symbol) => boolean,
 ): ApiEntry[] {
   const isPublic = ({ valueDeclaration: declaration, name }: ts.Symbol) =>
+    // The compiler's names for `#field` and `[Symbol.iterator]` don't start with a letter.
     /^[a-z]/i.test(name) &&
     !(declaration && ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.Private);
   return checker
     .getPropertiesOfType(type)
-    .filter(isPublic)
+    .filter((member) => isPublic(member) && isWanted(member))
     .map((member) => buildEntry(checker, prefix + member.name, member, undefined));
 }
 

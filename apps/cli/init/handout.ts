@@ -16,6 +16,7 @@ import { loadOwnChapter } from '../../own-chapter/load.ts';
 import { buildHandout } from './handout-files.ts';
 import {
   buildNpmrcFiles,
+  findExternalPackagePath,
   pnpmSettingsFiles,
   preparePackageSource,
   vendorFolder,
@@ -45,6 +46,13 @@ export function initHandout(folder: string, chapterFolder: string, from = packag
       ...buildNpmrcFiles(source),
       ...pnpmSettingsFiles,
     });
+
+    // A path that exists has been packed into the handout, so any other path is missing.
+    if (findExternalPackagePath(draft) !== undefined) {
+      throw new UsageError(
+        `The path ${from} does not exist, so students could not install the handout. Correct \`--from\`, or leave it out.`,
+      );
+    }
 
     // Copying the draft as a whole would also copy its permissions, which admit only its owner.
     for (const name of readdirSync(draft)) {
@@ -91,7 +99,7 @@ function requireLoadable(draft: string, chapter: Chapter): void {
     // The message names a file by its path from the working directory.
     const reason = error.message.replaceAll(relative('', folder) + sep, '');
     throw new UsageError(
-      `The handout would not load, so nothing was written. With the blank in place of the solution, this goes wrong:\n${reason}`,
+      `The handout would not load, so nothing was written. With the blank in place of the solution, this goes wrong (lines are counted in the blank):\n${reason}`,
     );
   }
 }

@@ -20,6 +20,7 @@ import { ownInfoOf, readOwnSolution } from './own-chapter/solution.ts';
 
 export interface OwnBlank {
   readonly text: string;
+  /** The exports that keep their code, which leaves out the assigned rules. */
   readonly exportedNames: readonly string[];
   /** The functions and constants that an assigned rule uses, but that the given code needs too. */
   readonly sharedHelpers: readonly string[];
@@ -38,7 +39,7 @@ export function generateOwnBlank(chapter: Chapter): string {
 }
 
 export function buildOwnBlank(chapter: Chapter): OwnBlank {
-  const { file, node, assigned } = readOwnSolution(chapter);
+  const { file, node, assigned, given } = readOwnSolution(chapter);
   const blanks = new Map<ts.Statement, BlankRule>(
     assigned.map(({ rule, constant }) => [constant.statement, blankRule(file, rule, constant)]),
   );
@@ -59,14 +60,20 @@ export function buildOwnBlank(chapter: Chapter): OwnBlank {
   }
 
   const kept = file.source.statements.filter((statement) => statements.has(statement));
+  const printCopy = (statement: ts.Statement) => {
+    const note = given.includes(statement) ? "// Given: you don't have to change this rule.\n" : '';
+    return note + printWithoutComments(statement);
+  };
   const paragraphs = [
     formatHeader(chapter),
     formatImports(file, importedNames),
-    ...kept.map((statement) => blanks.get(statement)?.text ?? printWithoutComments(statement)),
+    ...kept.map((statement) => blanks.get(statement)?.text ?? printCopy(statement)),
   ];
   return {
     text: `${paragraphs.join('\n\n')}\n`,
-    exportedNames: kept.filter(isExported).flatMap(listDeclaredNames),
+    exportedNames: kept
+      .filter((each) => isExported(each) && !blanks.has(each))
+      .flatMap(listDeclaredNames),
     sharedHelpers: listSharedHelpers(file, kept, [...blanks.keys()]),
   };
 }

@@ -31,7 +31,7 @@ export function formatOwnApiComment(blank: string, solutionPath: string): string
       .filter((parameter) => parameter.name.getText() === name)
       .map((parameter) => checker.getTypeAtLocation(parameter));
   const describe = (prefix: string, type: ts.Type | undefined) =>
-    type ? listMemberEntries(checker, prefix, type).map(formatApiEntry) : [];
+    type ? listMemberEntries(checker, prefix, type, isWorthListing).map(formatApiEntry) : [];
   const typeOfField = (type: ts.Type | undefined, name: string) => {
     const field = type?.getProperty(name);
     return field && checker.getTypeOfSymbol(field);
@@ -60,6 +60,16 @@ export function formatOwnApiComment(blank: string, solutionPath: string): string
     .filter(([, lines]) => lines.length > 0)
     .map(([title, lines]) => [wrapAsComment(title), ...lines].join('\n'))
     .join('\n//\n');
+}
+
+/** Leaves out what every event has, and the optional fields that only later chapters use. */
+function isWorthListing({ name, flags, declarations = [] }: ts.Symbol): boolean {
+  if (name === 'type' || name === 'toJSON') return false;
+
+  const isInContract = declarations.some((each) =>
+    each.getSourceFile().fileName.endsWith('lib/node/contract.ts'),
+  );
+  return !(isInContract && flags & ts.SymbolFlags.Optional);
 }
 
 function createProgram(blank: ts.SourceFile): ts.Program {

@@ -14,7 +14,7 @@ const functionsForRules = ['rulesFor', 'nodeFromRules', 'replacing', 'inserting'
 
 /**
  * Returns the text of chapter.ts. Throws UsageError, with the place, if students can't get it.
- * `namesInBlank` are the names that the blank exports.
+ * `namesInBlank` are the exports whose code the blank has.
  */
 export function readPublicDefinition(chapter: Chapter, namesInBlank: readonly string[]): string {
   const file = parseChapterFile(chapter, `chapters/${chapter.name}/${definitionFileName}`);
@@ -34,7 +34,7 @@ export function readPublicDefinition(chapter: Chapter, namesInBlank: readonly st
     for (const specifier of bindings.elements) {
       const name = (specifier.propertyName ?? specifier.name).text;
       if (namesInBlank.includes(name)) continue;
-      const reason = `Students get this file, but not \`${name}\`, because their blank of ${solution} has only what the given code needs. If they may read \`${name}\`, declare it in this file. Otherwise, move the test that uses it to course.ts.`;
+      const reason = `Students get this file, but not the code of \`${name}\`, because their blank of ${solution} has only what the given code needs. If they may read \`${name}\`, declare it in this file. Otherwise, move the test that uses it to course.ts.`;
       throw refusalAt(file, specifier, reason);
     }
   }

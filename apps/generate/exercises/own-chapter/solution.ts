@@ -38,6 +38,8 @@ export interface OwnSolution {
   readonly file: ParsedFile;
   readonly node: Constant;
   readonly assigned: readonly { readonly rule: RuleInfo; readonly constant: Constant }[];
+  /** The declarations of the rules that students get finished. */
+  readonly given: readonly ts.Statement[];
 }
 
 /** Returns what only an own chapter has. */
@@ -77,7 +79,14 @@ export function readOwnSolution(chapter: Chapter): OwnSolution {
       `The assigned rule ${rule.name} is not a constant that this file exports, so it can't be blanked. Write \`export const ${toRuleIdentifier(rule.name)} = refine(…)\` or \`rule(…)\`, and list it unchanged in the node.`,
     );
   });
-  return { file, node, assigned };
+
+  const givenRules = chapter.node.rules.filter(({ name }) =>
+    ownInfoOf(chapter).given.includes(name),
+  );
+  const given = constants
+    .filter(({ value }) => givenRules.some((rule) => rule === value))
+    .map(({ statement }) => statement);
+  return { file, node, assigned, given };
 }
 
 /** The blank lacks any other statement, and so could behave differently from the solution. */
@@ -205,8 +214,10 @@ function requireListItem(context: NodeContext, item: ts.Expression): void {
   if (isImported(context.file, item)) return;
 
   // A rule that a later `replacing` overrides, such as a first try, is not among the node's rules.
-  const value = findConstant(context, item)?.value;
-  if (context.rules.some((rule) => rule === value)) return;
+  // Only the first constant that holds a rule is blanked, so a second name for it won't do.
+  const constant = findConstant(context, item);
+  const isFirstName = context.constants.find(({ value }) => value === constant?.value) === constant;
+  if (isFirstName && context.rules.some((rule) => rule === constant?.value)) return;
   throw refusalAt(
     context.file,
     item,
