@@ -1,0 +1,217 @@
+// Students work on an instructor's own chapter in its handout, which lacks the solution. Whatever
+// is solved there must earn the instructor's full points, and no text may offer what isn't there.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import test from 'tape';
+import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { runRulesFile } from '../../../../apps/own-chapter/modules.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
+import { assessNode } from '../../../../lib/grader/assess.ts';
+import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../command.ts';
+
+function createHandout(name: string) {
+  const topic = name.slice('21-'.length);
+  const authorFolder = join(packageRoot, 'test/cases/own-chapter', name);
+  const parent = createFolderWith({});
+  const { status, stderr } = runCliIn(parent, ['init', 'handout', '--chapter', authorFolder]);
+  if (status !== 0) throw new Error(stderr);
+
+  const project = join(parent, 'handout');
+  const exercise = join(project, 'chapters', name, 'exercise.ts');
+  const solution = readFileSync(join(authorFolder, `${topic}.ts`), 'utf8');
+  return {
+    authorFolder,
+    project,
+    exercise,
+    blank: readFileSync(exercise, 'utf8'),
+    withSolution: loadOwnChapter(authorFolder),
+    withoutSolution: loadOwnChapter(join(project, 'chapters', name)),
+
+    /** Saves the solution as the exercise, with each pattern replaced. */
+    answer(...edits) {
+      let text = `import { todo } from 'raft-notebook/lib/exercise/todo.ts';\n${solution}`;
+      for (const [pattern, replacement] of edits) {
+        if (text.replace(pattern, replacement) === text) throw new Error(`${pattern} is missing`);
+        text = text.replace(pattern, replacement);
+      }
+      writeFileSync(exercise, text);
+      return { node: runRulesFile(exercise)[topic], source: { file: 'exercise.ts', text } };
+    },
+    run(...args: string[]) {
+      const result = runCliIn(project, args);
+      return { status: result.status, text: (result.stdout + result.stderr).replace(/\s+/g, ' ') };
+    },
+  };
+}
+
+const witness = createHandout('21-witness');
+const greeting = createHandout('22-greeting');
+
+// Each pattern matches a rule's condition, such as `me.id !== 'W'`, or the action of the rule.
+const mayStand = (code) => [/(?<=const startPreVote[^]*?)me\.id !== 'W'/, code];
+const mayApply = (code) => [/(?<=const applyCommitted[^]*?)me\.id !== 'W'/, code];
+const mustForget = (code) => [/(?<=const forgetCommands[^]*?)me\.id === 'W'/, code];
+const unwrittenRest = [mustForget("todo('forget-commands')"), mayApply("todo('apply-committed')")];
+
+const answers = [
+  { name: 'the solution', isSolved: true, edits: [] },
+  {
+    name: 'a correct answer that is written differently',
+    isSolved: true,
+    edits: [
+      mayStand("!['W'].includes(me.id)"),
+      mustForget("me.id === 'W' && me.log.lastIndex > 0"),
+    ],
+  },
+  { name: 'an answer that does nothing', edits: [mayStand('true'), mustForget('false'), mayApply('true')] },
+  { name: 'a partial answer', edits: unwrittenRest },
+  { name: 'a witness that stands for election', edits: [mayStand('true')] },
+  { name: 'a cluster in which nobody stands', edits: [mayStand('false')] },
+  { name: 'a witness that keeps commands', edits: [mustForget('false')] },
+  { name: 'a cluster in which everybody forgets', edits: [mustForget('true')] },
+  { name: 'a cluster in which nobody applies', edits: [mayApply('false')] },
+  { name: 'a rule that throws', edits: [mustForget('me.missing.field')] },
+];
+
+for (const { name, isSolved = false, edits } of answers) {
+  test(`the handout and the instructor agree on ${name}`, (t) => {
+    const { node, source } = witness.answer(...edits);
+
+    const [inHandout, atInstructor] = [witness.withoutSolution, witness.withSolution].map(
+      (chapter) => assessNode(chapter, node, 1, { source }).unexplained(),
+    );
+
+    const passesAll = (results) => results.every(({ status }) => status === 'passed');
+    t.deepEqual([passesAll(inHandout), passesAll(atInstructor)], [isSolved, isSolved]);
+
+    // Only the tests of attacks may differ for an unsolved exercise.
+    const listOtherTests = (results) =>
+      results.filter(({ section }) => section !== 'attacks').map(({ id, status }) => [id, status]);
+    t.deepEqual(listOtherTests(inHandout), listOtherTests(atInstructor));
+    t.end();
+  });
+}
+
+test("the handout replays a scenario with the same acts as the instructor's grader", (t) => {
+  const [inHandout, atInstructor] = [witness.withoutSolution, witness.withSolution].map(
+    (chapter) => {
+      const plan = planRuns(chapter, 1).find(({ script }) => script.name === 'commits-with-witness');
+      const options = { checks: [], maxThrows: 1 };
+      return playPlan(plan, witness.withSolution.node, chapter.rubric, options).acts;
+    },
+  );
+
+  t.ok(atInstructor.length > 0);
+  t.deepEqual(inHandout, atInstructor);
+  t.end();
+});
+
+test('in a handout, a rule survives or loses its attack while the others are unwritten', (t) => {
+  const attackFirstRule = (...edits) => {
+    const { node, source } = witness.answer(...unwrittenRest, ...edits);
+    return judgeAttacks(witness.withoutSolution, node, source.text)[0].status;
+  };
+
+  t.equal(attackFirstRule(), 'survived');
+  t.equal(attackFirstRule(mayStand('true')), 'lost');
+  t.equal(attackFirstRule(mayStand("todo('start-pre-vote')")), 'unwritten');
+  t.end();
+});
+
+test("a handout's attack plays the node's own `step`, and not just the rules that it lists", (t) => {
+  const { node: correct } = witness.answer();
+  const { node: faulty } = witness.answer(mayStand('true'));
+
+  const [outcome] = judgeAttacks(witness.withoutSolution, { ...correct, step: faulty.step });
+
+  t.equal(outcome.status, 'lost');
+  t.end();
+});
+
+test('`watch` in a fresh handout asks for the first rule, and calls its points an estimate', (t) => {
+  writeFileSync(witness.exercise, witness.blank);
+
+  const { status, text } = witness.run('watch', '21', '--once');
+
+  t.equal(status, 1);
+  t.match(text, /points \(estimate\) → Write start-pre-vote\./);
+  t.match(text, /hint 21 start-pre-vote/);
+  t.end();
+});
+
+test('`watch` names the rules that stood in during a lost attack, and none of ours', (t) => {
+  witness.answer(mayStand('true'), ...unwrittenRest);
+
+  const inHandout = witness.run('watch', '21', '--once').text;
+  const atInstructor = witness.run('watch', witness.authorFolder, witness.exercise, '--once').text;
+
+  t.match(inHandout, /todos in forget-commands and apply-committed, your node acts as in chapter 7/);
+  t.doesNotMatch(inHandout, /all other rules are ours|The rule start-pre-vote loses/);
+  t.match(atInstructor, /all other rules are ours/);
+  t.match(atInstructor, /The rule start-pre-vote loses/);
+  t.end();
+});
+
+test('`watch` offers no planted bug or next chapter once the handout is solved', (t) => {
+  greeting.answer();
+
+  const { status, text } = greeting.run('watch', '22', '--once');
+
+  t.equal(status, 0);
+  t.match(text, /Chapter 22 is solved\. In our runs, .* with tests that are not here\. $/);
+  t.doesNotMatch(text, /estimate|--bug/);
+  t.end();
+});
+
+test('only the instructor learns which rule is at fault, even with a new field and message', (t) => {
+  const { node, source } = greeting.answer(['!me.greeters.includes(hello.from)', 'true']);
+
+  const [inHandout, atInstructor] = [greeting.withoutSolution, greeting.withSolution].map(
+    (chapter) => assessNode(chapter, node, 1, { source }).explained(),
+  );
+
+  for (const { diagnosis, results } of [inHandout, atInstructor]) {
+    t.equal(diagnosis.shortest.violation.property, 'A greeter is listed once');
+    t.equal(results.at(-1).status, 'failed');
+  }
+  t.equal(inHandout.diagnosis.cause, undefined);
+  t.equal(atInstructor.diagnosis.cause.rule, 'note-greeter');
+  t.equal(atInstructor.results.at(-2).status, 'passed', 'the attack on the correct rule');
+  t.end();
+});
+
+test('`hint` and `run --exercise` work in a fresh handout', (t) => {
+  writeFileSync(witness.exercise, witness.blank);
+
+  t.match(witness.run('hint', '21', 'start-pre-vote').text, /hint 21 start-pre-vote 2/);
+
+  const { status, text } = witness.run('run', '21', '--exercise', '--print');
+  t.equal(status, 0);
+  t.match(text, /with your node/);
+  t.doesNotMatch(text, /throws/);
+  t.end();
+});
+
+test("plain `watch` and `progress` give the command for the handout's chapter", (t) => {
+  t.match(witness.run('watch').text, /run: npx raft-notebook watch 21 $/);
+  t.match(witness.run('progress').text, /To check it: npx raft-notebook watch 21/);
+  t.end();
+});
+
+test("`watch` refuses `--bug`, `--own`, and the author's folder, and says why", (t) => {
+  for (const [args, expected] of [
+    [['21', '--bug'], /`--bug` works only with the notebook's chapters/],
+    [['21', '--own'], /`--own` works only with the notebook's chapters/],
+    [[witness.authorFolder], /no exercise to watch.*grade --solution --chapter/],
+  ]) {
+    const { status, text } = witness.run('watch', ...args, '--once');
+    t.equal(status, 2);
+    t.match(text, expected);
+  }
+  t.end();
+});
