@@ -12,6 +12,7 @@ import { isRecord } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { bundleWithSourceMap } from '../../lib/grader/sandbox/bundle.ts';
 import { withStandIns } from '../../lib/grader/judge/isolated-rule.ts';
+import { describeStandIns } from '../../lib/grader/judge/reference.ts';
 import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
 import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { describeAuthorship } from '../../lib/exercise/authorship.ts';
@@ -107,7 +108,8 @@ export async function buildSubmissionOpening(
   const recordWithStudentNode = (scenario: Scenario): Trace => {
     const { header, steps } = playOnce(scenario).trace;
     const title = `${header.title}, with your node`;
-    return { header: { ...header, title, about: [...notes, header.about].join(' ') }, steps };
+    const sentences = [...notes, describeStandIns(chapter, unwritten), header.about];
+    return { header: { ...header, title, about: sentences.filter(Boolean).join(' ') }, steps };
   };
   const describeChanges = () => describeChangedRuns(chapter.scenarios.map(playOnce));
 

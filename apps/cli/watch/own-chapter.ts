@@ -3,15 +3,14 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { exerciseFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { isOwnChapterFolder, resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
-import { hasSolution } from '../../../lib/grader/judge/reference.ts';
+import { describeStandIns, hasSolution } from '../../../lib/grader/judge/reference.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { formatCommand, quoteForShell } from '../../../lib/terminal/format-command.ts';
-import { list } from '../../../lib/trace/format-values.ts';
 import { formatOwnChapterArgument } from '../common/chapter-argument.ts';
 import { tryOrUndefined } from './saves.ts';
 
@@ -65,11 +64,9 @@ export function withUnwrittenRulesRemark(
   chapter: Chapter,
   text: string,
 ): Problem {
-  const unwritten = [...findTodoLines(text, chapter).keys()];
-  if (!chapter.own || hasSolution(chapter) || unwritten.length === 0) return problem;
+  const remark = describeStandIns(chapter, [...findTodoLines(text, chapter).keys()]);
+  if (remark === undefined) return problem;
 
-  const baseNumber = parseChapterNumber(chapter.own.base.name);
-  const remark = `In place of the todos in ${list(unwritten)}, your node acts as in chapter ${baseNumber}.`;
   return { ...problem, story: [...(problem.story ?? []), remark] };
 }
 

@@ -2,8 +2,10 @@
 // But an instructor's own chapter is also judged in its handout, the project that students get,
 // which lacks the solution. Whatever passes there must also pass for the instructor.
 
+import { parseChapterNumber } from '../../chapter/files.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { RuleNode } from '../../rules/node.ts';
+import { list } from '../../trace/format-values.ts';
 
 /**
  * False in a handout. There, `chapter.node` has the names of the solution's rules, but the assigned
@@ -16,3 +18,11 @@ export const hasSolution = ({ own }: Chapter): boolean => own?.recorded === unde
  * an instructor's own chapter, that is the base chapter's node, which the handout has, too.
  */
 export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.own?.base ?? chapter).node;
+
+/** Says what a handout runs in place of the `unwritten` rules. Undefined outside a handout. */
+export function describeStandIns(chapter: Chapter, unwritten: readonly string[]): string | undefined {
+  if (!chapter.own || hasSolution(chapter) || unwritten.length === 0) return undefined;
+
+  const baseNumber = parseChapterNumber(chapter.own.base.name);
+  return `In place of the todos in ${list(unwritten)}, your node acts as in chapter ${baseNumber}.`;
+}
