@@ -58,8 +58,9 @@ export const command = createSubcommand(
  */
 export function formatGapList(chapter: Chapter, file = ''): string {
   const source = readExercise(file);
-  // This is false for a missing file, and for one in which no list of rules is found.
-  const hasRules = hasRuleList(source);
+  // This is false for a missing file, and for one in which no list of rules is found. An
+  // instructor's chapter derives its list from the base chapter's, so it has none to find.
+  const hasRules = chapter.own ? source !== '' : hasRuleList(source);
   const gapRules = listGaps(chapter, hasRules ? source : undefined).map(({ rule }) => rule);
   const todos = findTodoLines(source);
   const number = parseChapterNumber(chapter.name);

@@ -69,10 +69,3 @@ export function withUnwrittenRulesRemark(
 
   return { ...problem, story: [...(problem.story ?? []), remark] };
 }
-
-/**
- * With the solution, an attack can test one rule alone, and so pass or fail where the handout's
- * attack on the whole node does not. The points are certain to agree only once all tests pass.
- */
-export const estimateNote =
-  'These points are an estimate. Until the chapter is solved, your instructor may get a different score.';

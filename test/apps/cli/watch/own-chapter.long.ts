@@ -192,8 +192,15 @@ test('`hint` and `run --exercise` work in a fresh handout', (t) => {
 
   const { status, text } = witness.run('run', '21', '--exercise', '--print');
   t.equal(status, 0);
-  t.match(text, /with your node/);
+  t.match(text, /with your node.* your node acts as in chapter 7/);
   t.doesNotMatch(text, /throws/);
+  t.end();
+});
+
+test('`hint` lists no gaps once every rule of the handout is written', (t) => {
+  witness.answer();
+
+  t.match(witness.run('hint', '21').text, /no gaps are left/);
   t.end();
 });
 
