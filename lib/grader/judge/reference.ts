@@ -20,7 +20,10 @@ export const hasSolution = ({ own }: Chapter): boolean => own?.recorded === unde
 export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.own?.base ?? chapter).node;
 
 /** Says what a handout runs in place of the `unwritten` rules. Undefined outside a handout. */
-export function describeStandIns(chapter: Chapter, unwritten: readonly string[]): string | undefined {
+export function describeStandIns(
+  chapter: Chapter,
+  unwritten: readonly string[],
+): string | undefined {
   if (!chapter.own || hasSolution(chapter) || unwritten.length === 0) return undefined;
 
   const baseNumber = parseChapterNumber(chapter.own.base.name);

@@ -68,7 +68,10 @@ const answers = [
       mustForget("me.id === 'W' && me.log.lastIndex > 0"),
     ],
   },
-  { name: 'an answer that does nothing', edits: [mayStand('true'), mustForget('false'), mayApply('true')] },
+  {
+    name: 'an answer that does nothing',
+    edits: [mayStand('true'), mustForget('false'), mayApply('true')],
+  },
   { name: 'a partial answer', edits: unwrittenRest },
   { name: 'a witness that stands for election', edits: [mayStand('true')] },
   { name: 'a cluster in which nobody stands', edits: [mayStand('false')] },
@@ -100,7 +103,9 @@ for (const { name, isSolved = false, edits } of answers) {
 test("the handout replays a scenario with the same acts as the instructor's grader", (t) => {
   const [inHandout, atInstructor] = [witness.withoutSolution, witness.withSolution].map(
     (chapter) => {
-      const plan = planRuns(chapter, 1).find(({ script }) => script.name === 'commits-with-witness');
+      const plan = planRuns(chapter, 1).find(
+        ({ script }) => script.name === 'commits-with-witness',
+      );
       const options = { checks: [], maxThrows: 1 };
       return playPlan(plan, witness.withSolution.node, chapter.rubric, options).acts;
     },
@@ -150,7 +155,10 @@ test('`watch` names the rules that stood in during a lost attack, and none of ou
   const inHandout = witness.run('watch', '21', '--once').text;
   const atInstructor = witness.run('watch', witness.authorFolder, witness.exercise, '--once').text;
 
-  t.match(inHandout, /todos in forget-commands and apply-committed, your node acts as in chapter 7/);
+  t.match(
+    inHandout,
+    /todos in forget-commands and apply-committed, your node acts as in chapter 7/,
+  );
   t.doesNotMatch(inHandout, /all other rules are ours|The rule start-pre-vote loses/);
   t.match(atInstructor, /all other rules are ours/);
   t.match(atInstructor, /The rule start-pre-vote loses/);
