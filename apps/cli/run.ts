@@ -4,9 +4,11 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { isOwnChapterName } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { packageRoot } from '../../lib/files/root.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
+import { buildUnloadedChapter } from '../../lib/stepper/own-chapter.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
 import {
   findProjectChapterFolder,
@@ -33,14 +35,27 @@ const stepperCommand = withStepperFlags(
     'Steps through the scenarios of a chapter or through a recorded run. It can also start a challenge, in which you control the network. Press ? to see the keyboard shortcuts.',
   ).argument(
     '<what>',
-    'a chapter, such as 3 or voting; a trace file; the name of a myth (a run that disproves a misconception); or the name of a run that the grader mentions',
+    'a chapter, such as 3, voting, or the folder of your own chapter; a trace file; the name of a myth (a run that disproves a misconception); or the name of a run that the grader mentions',
   ),
 );
 
-export const command = withChapterFlags(stepperCommand).action(
-  async (target: string, flags: ChapterFlags) => {
+interface Flags extends ChapterFlags {
+  readonly chapter?: string;
+}
+
+export const command = withChapterFlags(stepperCommand)
+  .option(
+    '--chapter <folder>',
+    "explain a trace of an instructor's own chapter with the rules in this folder",
+  )
+  .action(async (target: string, { chapter: chapterFlag, ...flags }: Flags) => {
     const traceFile = findTraceFile(target);
     if (traceFile === undefined) {
+      if (chapterFlag !== undefined) {
+        throw new UsageError(
+          '`--chapter` can only be used with a trace file. To open a chapter, pass it as the argument.',
+        );
+      }
       return openChapterWithFlags(await loadNamedChapter(target), flags);
     }
 
@@ -52,10 +67,11 @@ export const command = withChapterFlags(stepperCommand).action(
     }
     refuseChallengeAndLogs(flags, 'a recorded run');
 
-    const chapter = await loadChapterOfTrace(traceFile);
+    const chapter = await (chapterFlag === undefined
+      ? loadChapterOfTrace(traceFile)
+      : loadNamedChapter(chapterFlag));
     return openStepper(chapter, { ...flags, trace: traceFile });
-  },
-);
+  });
 
 /** Loads one of our chapters, or runs the code of the own chapter that the user has named. */
 async function loadNamedChapter(input: string): Promise<Chapter> {
@@ -63,7 +79,10 @@ async function loadNamedChapter(input: string): Promise<Chapter> {
   if (!isOwnChapterPath(path)) return loadChapterByName(parseChapterName(input));
 
   const { loadOwnChapter } = await import('../own-chapter/load.ts');
-  return loadOwnChapter(path);
+  const { rehearseChapter } = await import('../own-chapter/rehearse.ts');
+  const chapter = loadOwnChapter(path);
+  rehearseChapter(chapter);
+  return chapter;
 }
 
 /** Returns undefined if the argument names no trace, and so should be a chapter. */
@@ -85,6 +104,9 @@ function findTraceFile(target: string): string | undefined {
 async function loadChapterOfTrace(file: string): Promise<Chapter> {
   const { readTrace } = await import('../../lib/trace/files.ts');
   const { header } = readTrace(file);
+
+  // Anybody can write a trace, so its header must not decide what code runs.
+  if (isOwnChapterName(header.chapter)) return buildUnloadedChapter(header.chapter);
 
   // Some myths run a variant of a chapter's rules.
   if (header.myth !== undefined) {

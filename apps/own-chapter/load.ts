@@ -2,7 +2,8 @@
 // Loading runs the folder's code without a sandbox. So load only a folder that the user has named,
 // and never one that a submission or a trace names or lies in.
 //
-// modules.ts runs the two files, and mistakes.ts says where they go wrong.
+// modules.ts runs the two files. shape.ts, names.ts, and rehearse.ts look for mistakes in them, and
+// mistakes.ts says where those are. handout.ts stands in for the solution in the students' copy.
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
@@ -15,12 +16,16 @@ import {
   definitionFileName,
   handoutMarker,
   isOwnChapterFolder,
+  isOwnChapterName,
 } from '../../lib/chapter/own-chapter.ts';
 import { readSavedText } from '../../lib/files/read-text.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { readRecordedRun, withStandInRules } from './handout.ts';
-import { blameChapter, mistakeAt } from './mistakes.ts';
+import { blameChapter, DefinitionMistake, mistakeAt } from './mistakes.ts';
 import { runDefinitionFile, runRulesFile } from './modules.ts';
+import { assertNames } from './names.ts';
+import { rehearseScenarios } from './rehearse.ts';
+import { assertShape } from './shape.ts';
 
 export { isOwnChapterFolder };
 
@@ -55,12 +60,20 @@ function readChapter(folder: string): Assignment {
     throw mistakeAt(file, undefined, problem);
   }
 
-  const base = findBase(written.base);
-  if (!base) throw mistakeAt(file, undefined, 'A chapter can build on chapters 1 to 11, or 13.');
-
   const { definition } = written;
+  const base = blameChapter(folder, undefined, () => {
+    const found = requireBase(written.base);
+    assertShape(definition);
+    assertNames(definition, found, { file: rulesFile, exports });
+    return found;
+  });
+
   const isHandout = readSavedText(rulesFile).startsWith(handoutMarker);
-  if (!isHandout) return extendChapter(base, name, definition, { folder, exports });
+  if (!isHandout) {
+    const chapter = extendChapter(base, name, definition, { folder, exports });
+    rehearseScenarios(chapter, folder);
+    return chapter;
+  }
 
   const node = withStandInRules(definition, base);
   return extendChapter(
@@ -77,8 +90,7 @@ function assertLayout(folder: string, rulesFile: string): void {
     throw new UsageError(`${shown} is not a chapter's folder, because it has no chapter.ts.`);
   }
 
-  // Matches `21-witness` and `30-fast-reads`.
-  if (!/^[2-9]\d(-[a-z0-9]+)+$/.test(basename(folder))) {
+  if (!isOwnChapterName(basename(folder))) {
     throw new UsageError(
       `The folder ${shown} needs a name like 21-witness: a number from 20 to 99, and a topic in lowercase letters, digits, and hyphens. Rename the folder.`,
     );
@@ -97,11 +109,16 @@ function assertLayout(folder: string, rulesFile: string): void {
 }
 
 /** Accepts `7`, `'prevote'`, or `'07-prevote'`. Paxos is no base, because it is not Raft. */
-function findBase(input: number | string): Assignment | undefined {
+function requireBase(input: number | string): Assignment {
   const chapter = gradedChapters.find(
     ({ name }) =>
       parseChapterNumber(name) === Number(input) ||
       [name, name.slice('07-'.length)].includes(String(input)),
   );
-  return chapter && !chapter.beside ? assignmentNamed(chapter.name) : undefined;
+  const base = chapter && !chapter.beside && assignmentNamed(chapter.name);
+  if (base) return base;
+
+  const problem =
+    "The first argument of `chapterAfter` must be one of our chapters 1 to 11, or 13. You can't build on Paxos (12), on a chapter without rules (14), or on another chapter of your own.";
+  throw new DefinitionMistake([], problem);
 }

@@ -4,10 +4,10 @@
 // chapter's files are. apps/own-chapter/load.ts loads it, and sets `Chapter.own`.
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { readSavedText } from '../files/read-text.ts';
 import { packageRoot } from '../files/root.ts';
-import type { Chapter } from './scenario.ts';
+import type { Chapter, OwnChapterInfo } from './scenario.ts';
 
 export type { OwnChapterInfo } from './scenario.ts';
 
@@ -20,6 +20,9 @@ export const definitionFileName = 'chapter.ts';
  */
 export const handoutMarker =
   "// This handout has no solution. Don't edit this file: work in exercise.ts.";
+
+/** Matches `21-witness` and `30-fast-reads`. The numbers below 20 are kept for the book. */
+export const isOwnChapterName = (name: string): boolean => /^[2-9]\d(-[a-z0-9]+)+$/.test(name);
 
 /** Looks at the folder, but runs none of its code. */
 export const isOwnChapterFolder = (path: string): boolean =>
@@ -38,3 +41,9 @@ export function resolveChapterFile({ name, own }: Chapter, file: string): string
 
 export const readChapterFile = (chapter: Chapter, file: string): string =>
   readSavedText(resolveChapterFile(chapter, file));
+
+/** The path of an own chapter's folder, as a command takes it from the current folder. */
+export function formatOwnChapterPath({ folder }: OwnChapterInfo): string {
+  const path = relative('', folder) || '.';
+  return path.replace(/^-/, './-');
+}

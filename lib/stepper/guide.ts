@@ -2,12 +2,15 @@
 // scripted runs (scenarios), to its challenges, and on to the next chapter. This file has the links
 // between those parts, and the text that opens a chapter and ends a run.
 
+import { join } from 'node:path';
 import { parseChapterNumber, exerciseFile } from '../chapter/files.ts';
+import { formatOwnChapterPath } from '../chapter/own-chapter.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { applyStyle, wrapToColumns } from '../terminal/text.ts';
-import { formatCommand } from '../terminal/format-command.ts';
+import { formatCommand, quoteForShell } from '../terminal/format-command.ts';
 import { joinLineBlocks } from '../trace/format-values.ts';
 import type { LoadedRun } from './loaded-run.ts';
+import { describeUnloadedChapter } from './own-chapter.ts';
 
 /** The book that a chapter was opened from. */
 export interface Book {
@@ -80,8 +83,10 @@ function isInLesson({ chapter, trace }: LoadedRun, position: number, runCount: n
  * Says how the reader's code changes the chapter's runs. The warning about edited rules takes
  * several lines, so only the first run (at position 0) has it.
  */
-export function editNoticeLines({ edits }: Chapter, width: number, position = 0): string[] {
+export function editNoticeLines(chapter: Chapter, width: number, position = 0): string[] {
+  const { edits } = chapter;
   const lines: string[] = [];
+  if (chapter.isUnloaded) lines.push(...wrapToColumns(describeUnloadedChapter(chapter), width));
   if (edits?.changes) lines.push(...wrapToColumns(applyStyle('strong', edits.changes), width));
   if (edits?.warning && position === 0) lines.push(...wrapToColumns(edits.warning, width));
   return lines;
@@ -127,6 +132,16 @@ export function runEndLines(
 export function describeExerciseToDo(chapter: Chapter): string {
   if (chapter.rulesFrom) return 'This chapter adds no rules, so it has no exercise.';
 
-  const command = `${formatCommand('watch')} ${parseChapterNumber(chapter.name)}`;
-  return `Now write the rules yourself, in ${exerciseFile(chapter)}. This command checks your code each time you save:\n${command}`;
+  const { own } = chapter;
+  const argument = formatChapterArgument(chapter);
+  if (own && !own.recorded) {
+    return `This command checks your solution, and whether the tests notice a missing rule:\n${formatCommand('grade')} --solution --chapter ${argument}`;
+  }
+
+  const file = own ? join(formatOwnChapterPath(own), 'exercise.ts') : exerciseFile(chapter);
+  return `Now write the rules yourself, in ${file}. This command checks your code each time you save:\n${formatCommand('watch')} ${argument}`;
 }
+
+/** Names a chapter in a command: one of ours by its number, and an own chapter by its path. */
+export const formatChapterArgument = ({ name, own }: Chapter): string =>
+  own ? quoteForShell(formatOwnChapterPath(own)) : String(parseChapterNumber(name));

@@ -29,6 +29,7 @@ import { hideExerciseSpoilers } from './exercise.ts';
 import type { BookExits } from './guide.ts';
 import type { LoadedRun } from './loaded-run.ts';
 import { buildLoadedRun } from './loaded-run.ts';
+import { describeMissingRules } from './own-chapter.ts';
 
 /** A run in which the reader may be able to make a move. It is immutable. */
 export interface InteractiveRun {
@@ -89,8 +90,12 @@ export function makeRunInteractive(run: LoadedRun): InteractiveRun {
   return { loaded: run, turnAt: (step) => findReasonAgainstMoves(run) ?? buildTurn(run, step) };
 }
 
-function findReasonAgainstMoves({ trace, node, exercise }: LoadedRun): string | undefined {
+function findReasonAgainstMoves(run: LoadedRun): string | undefined {
+  const { trace, node, exercise } = run;
   if (trace.header.log) return 'This is the log of a real system, so you cannot continue it.';
+
+  const missingRules = describeMissingRules(run);
+  if (missingRules !== undefined) return missingRules;
 
   // A move begins with a replay. A student's run is replayed by the student's own node. Any other
   // run is replayed by the chapter's rules, which must therefore reproduce it.

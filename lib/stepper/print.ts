@@ -2,13 +2,12 @@
 // can't run the interactive stepper. A stop is a position in a run: its start, a step, or a
 // question. A turning point (★) is a stop with a text about why it matters.
 
-import { parseChapterNumber } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { wrapBesideLabel, packIntoLines, stripStyles, wrapToColumns } from '../terminal/text.ts';
 import { formatCommand } from '../terminal/format-command.ts';
 import { joinLineBlocks, formatStepTime } from '../trace/format-values.ts';
 import { drawClusterAsText } from './drawing/cluster.ts';
-import { chapterProblemLines, describeExerciseToDo } from './guide.ts';
+import { chapterProblemLines, formatChapterArgument, describeExerciseToDo } from './guide.ts';
 import {
   chapterHeading,
   runHeading,
@@ -88,7 +87,7 @@ function formatChapterOpening(chapter: Chapter, runs: readonly LoadedRun[]): str
 function formatNextSteps(chapter: Chapter, nodeFlags: string): string {
   const command = [
     formatCommand('run'),
-    parseChapterNumber(chapter.name),
+    formatChapterArgument(chapter),
     nodeFlags,
     '--scenario',
     chapter.scenarios[0]?.name,

@@ -6,6 +6,8 @@ import { formatCommand } from '../terminal/format-command.ts';
 import { writeTrace } from '../trace/files.ts';
 import { addChallengeStory } from './open-challenge.ts';
 import type { InteractiveRun } from './interactive-run.ts';
+import { formatChapterArgument } from './guide.ts';
+import { describeMissingRules } from './own-chapter.ts';
 
 /** Writes a new file in the current folder, and returns the message to show to the reader. */
 export function saveRun(run: InteractiveRun): string {
@@ -17,8 +19,12 @@ export function saveRun(run: InteractiveRun): string {
 
     // A student's run is for viewing. Any other run can be replayed against the reader's node.
     const ranStudentNode = run.loaded.exercise?.student !== undefined;
-    if (ranStudentNode) return `Saved. Open it: ${formatCommand('run')} ${file}`;
-    return `Saved. Replay it: ${formatCommand('test')} ${file}`;
+    const { chapter } = run.loaded;
+    const args = chapter.own ? `${file} --chapter ${formatChapterArgument(chapter)}` : file;
+    if (ranStudentNode || describeMissingRules(run.loaded) !== undefined) {
+      return `Saved. Open it: ${formatCommand('run')} ${args}`;
+    }
+    return `Saved. Replay it: ${formatCommand('test')} ${args}`;
   } catch (error) {
     return `Cannot save this run: ${error instanceof Error ? error.message : String(error)}`;
   }

@@ -6,8 +6,13 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, posix, relative } from 'node:path';
+import { chapterRulesFile } from '../chapter/files.ts';
+import { resolveChapterFile } from '../chapter/own-chapter.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import { resolvePackageImport } from '../exercise/imports.ts';
+import { readSavedText } from '../files/read-text.ts';
 import type { SourceModule, RuleSource } from '../exercise/rule-source.ts';
-import { findExportedRule } from '../exercise/rule-source.ts';
+import { findExportedRule, findRuleInModule } from '../exercise/rule-source.ts';
 import { isRecord } from '../node/canonical.ts';
 import { packageRoot, readPackageFile } from '../files/root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
@@ -24,6 +29,26 @@ export function readPackageModule(file: string): SourceModule | undefined {
   }
   return modulesByFile.get(file);
 }
+
+/** Reads an own chapter's file of rules. In a handout, that is the blank exercise. */
+export function readOwnRulesModule(chapter: Chapter): SourceModule {
+  const path = resolveChapterFile(chapter, chapterRulesFile(chapter.name));
+  const module = modulesByFile.get(path) ?? {
+    file: relative('', path),
+    text: readSavedText(path),
+    findImportedModule(importPath: string) {
+      const file = resolvePackageImport(importPath);
+      return file === undefined ? undefined : readPackageModule(file);
+    },
+  };
+  modulesByFile.set(path, module);
+  return module;
+}
+
+/** Like `findPackageRuleSource`, but also finds the rules that an own chapter adds or changes. */
+export const findChapterRuleSource = (chapter: Chapter, rule: RuleInfo): RuleSource | undefined =>
+  findPackageRuleSource(rule) ??
+  (chapter.own && findRuleInModule(rule.name, readOwnRulesModule(chapter)));
 
 /**
  * Finds a rule's code. A rule has conditions, an action (`then`), and maybe an action for when a

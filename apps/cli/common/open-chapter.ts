@@ -2,10 +2,13 @@
 // the reference solution, or the student's exercise if a flag asks for that. `raft-notebook run`
 // and each chapter's run.ts share these flags.
 
+import { existsSync } from 'node:fs';
+import { relative } from 'node:path';
 import type { Command } from 'commander';
 import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
 import { openWithLogs, withLogsFlag } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
 import { parseChapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
+import { resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Book } from '../../../lib/stepper/guide.ts';
 import { openStepper } from '../../../lib/stepper/open.ts';
@@ -47,16 +50,34 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   const { own, exercise: exerciseFlag, ...stepperFlags } = flags;
   // `--own` by itself acts like `--exercise` without a file.
   const exercise = exerciseFlag ?? own;
+  if (chapter.own) refuseBookOnlyFlags(chapter, flags);
   if (!exercise) return openWithLogs(chapter, stepperFlags, linkToNextChapter(chapter));
 
   refuseChallengeAndLogs(stepperFlags, own ? '`--own`' : '`--exercise`');
   requireChapterExercise(chapter);
 
   const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');
-  const file = exercise === true ? requireProjectPath(exerciseFile(chapter)) : exercise;
+  const file = exercise === true ? requireExerciseFile(chapter) : exercise;
   // The opening makes the stepper show the student's node instead of the reference solution.
   const opening = await loadOpeningFromFile(chapter, file, { own: own ?? false });
   return openStepper(chapter, stepperFlags, opening, formatNodeFlags(flags));
+}
+
+function refuseBookOnlyFlags({ name }: Chapter, flags: ChapterFlags): void {
+  const flag = (['own', 'challenge', 'logs'] as const).find((each) => flags[each] !== undefined);
+  if (flag) {
+    throw new UsageError(
+      `\`--${flag}\` works only with the book's chapters, and not with ${name}.`,
+    );
+  }
+}
+
+function requireExerciseFile(chapter: Chapter): string {
+  if (!chapter.own) return requireProjectPath(exerciseFile(chapter));
+
+  const file = relative('', resolveChapterFile(chapter, exerciseFile(chapter)));
+  if (existsSync(file)) return file;
+  throw new UsageError(`The file ${file} does not exist. Name a file, as in \`--exercise FILE\`.`);
 }
 
 /** Lets the user go on to the next chapter, if there is one, from within the stepper. */

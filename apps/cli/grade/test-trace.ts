@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
+import { isOwnChapterName } from '../../../lib/chapter/own-chapter.ts';
 import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
@@ -14,6 +15,7 @@ import { formatYamlCause, formatYamlBlock } from '../../../lib/grader/report/tap
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { partName } from '../../../lib/rules/node.ts';
 import { mayBeStudentRun } from '../../../lib/stepper/exercise.ts';
+import { formatChapterArgument } from '../../../lib/stepper/guide.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
@@ -36,17 +38,27 @@ interface StoredRun {
   readonly defaultReplayer: Replayer;
 }
 
-/** Throws if the file is not a trace, or if the trace can't be replayed. */
-export function readReplayableRun(file: string): StoredRun {
+/**
+ * Throws if the file is not a trace, or if the trace can't be replayed. `named` is the value of
+ * `--chapter`. A trace of an own chapter needs it, because a header never makes us load code.
+ */
+export function readReplayableRun(file: string, named?: Chapter): StoredRun {
   const trace = readTrace(file);
   const { header } = trace;
   if (header.log) {
     throw new UsageError(`The file ${file} is a log from a real system, so it cannot be replayed.`);
   }
 
+  const isOwn = isOwnChapterName(header.chapter);
+  if (isOwn && named?.name !== header.chapter) {
+    throw new UsageError(
+      `The file ${file} is a trace of ${header.chapter}, which is not one of our chapters. Add \`--chapter\` with the path of that chapter's folder.`,
+    );
+  }
+
   const title = describeRules(header);
   try {
-    const chapter = chapterIn(header);
+    const chapter = isOwn && named ? named : chapterIn(header);
     const node = resolveChapterNode(chapter, header);
     return { file, trace, chapter, defaultReplayer: { node, title } };
   } catch (error) {
@@ -66,7 +78,13 @@ function describeRules({ chapter, myth, variant, without }: Trace['header']): st
 
 /** Prints TAP, and returns whether the node repeats the run. */
 export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultReplayer): boolean {
-  const { file, trace, defaultReplayer } = stored;
+  const { file, trace, chapter, defaultReplayer } = stored;
+  if (chapter.own?.recorded && replayer.node === chapter.node) {
+    throw new UsageError(
+      `A handout has no solution that could replay ${file}. Name your exercise after the trace.`,
+    );
+  }
+
   const testName = escapeTestName(`${file} repeats with ${replayer.title}`);
 
   const mismatch = findReplayMismatch(trace, replayer.node);
@@ -78,7 +96,7 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
 
   const notes = [
     ...describeReplayMismatch(trace, mismatch).split('\n'),
-    `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
+    `See the recorded step: ${formatCommand('run')} ${formatTraceArguments(stored)} --step ${mismatch.step}`,
     'This difference is not necessarily a bug. A correct node with a different design might not match the recording either.',
     replayer.node === defaultReplayer.node
       ? suggestOtherNode(stored)
@@ -104,14 +122,21 @@ function describeSuccess(trace: Trace): string[] {
 }
 
 /** A trace doesn't say which file's node recorded it, so the suggested command is a guess. */
-function suggestOtherNode({ file, trace, chapter }: StoredRun): string {
-  const command = `${formatCommand('test')} ${quoteForShell(file)}`;
+function suggestOtherNode(stored: StoredRun): string {
+  const { trace, chapter } = stored;
+  const command = `${formatCommand('test')} ${formatTraceArguments(stored)}`;
   const exercise = resolveInProject(exerciseFile(chapter));
-  const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readSavedTextOrEmpty(exercise));
+  const isBegun =
+    !chapter.own &&
+    existsSync(exercise) &&
+    !isBlankExercise(chapter, readSavedTextOrEmpty(exercise));
   return isBegun && mayBeStudentRun(chapter, trace.header)
     ? `If your exercise recorded this run, replay it with your exercise: ${command} ${quoteForShell(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }
+
+const formatTraceArguments = ({ file, chapter }: StoredRun): string =>
+  quoteForShell(file) + (chapter.own ? ` --chapter ${formatChapterArgument(chapter)}` : '');
 
 /** Escapes `#` and `\`. In the name of a test, `# TODO` would turn a failure into a pass. */
 function escapeTestName(name: string): string {

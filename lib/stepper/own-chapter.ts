@@ -1,0 +1,33 @@
+// The stepper may show a run of an instructor's own chapter without the rules that made it: a
+// handout has no solution, and opening a trace never loads a chapter's code. This file has what the
+// stepper uses and says in those cases.
+
+import { nodeFromRules } from '../rules/node.ts';
+import { rubricOf } from '../chapter/rubric.ts';
+import type { Chapter } from '../chapter/scenario.ts';
+import type { LoadedRun } from './loaded-run.ts';
+
+/** Stands in for an own chapter of which we know only the name, from a trace's header. */
+export const buildUnloadedChapter = (name: string): Chapter => ({
+  name,
+  title: name.slice('21-'.length),
+  adds: '',
+  keywords: '',
+  node: nodeFromRules({ init: (id, peers) => ({ id, peers, role: 'follower' }), rules: [] }),
+  properties: [],
+  rubric: rubricOf([], { idea: [] }),
+  scenarios: [],
+  hints: {},
+  isUnloaded: true,
+});
+
+export const describeUnloadedChapter = ({ name }: Chapter): string =>
+  `To see the rules behind each step, add \`--chapter\` with the path of the folder ${name}.`;
+
+/** Says why no rules can explain or continue this run. Undefined if we have its rules. */
+export function describeMissingRules({ chapter, exercise }: LoadedRun): string | undefined {
+  if (chapter.isUnloaded) return describeUnloadedChapter(chapter);
+  if (!chapter.own?.recorded || exercise?.student) return undefined;
+
+  return 'A handout has no solution that could explain or continue this run. To step through the scenarios with your own rules, use `--exercise`.';
+}
