@@ -125,7 +125,7 @@ function assertAttacks({ node, hints, attacks = [] }: ChapterDefinition): void {
 }
 
 /** The tests that every chapter has, besides its goals and attacks. */
-const fixedTestNames = ['safety', 'paper', 'types'];
+const fixedTestNames = ['safety', 'paper'];
 
 function assertInheritance({ goals = [], without = [] }: ChapterDefinition, base: Chapter): void {
   const { checks, runs, idea } = base.rubric;

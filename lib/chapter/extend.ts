@@ -2,8 +2,11 @@
 // which lists only what is different.
 
 import type { Check } from '../checks/stakes.ts';
+import type { NodeState } from '../node/contract.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { RuleInfo } from '../rules/rule.ts';
+import type { WaitingRun } from '../trials/drivers/waiting-run.ts';
+import { toWaitingRun } from '../trials/drivers/waiting-run.ts';
 import type { Trial } from '../trials/trial.ts';
 import type { Assignment } from './assignment.ts';
 import type { Attack } from './attack.ts';
@@ -14,24 +17,44 @@ import type { Rubric } from './rubric.ts';
 import { rubricOf } from './rubric.ts';
 import type { Chapter, HintsByRule, Scenario } from './scenario.ts';
 
+/** A scripted run that shows the idea of your chapter. */
+export interface OwnScenario<State extends NodeState = NodeState> extends Omit<
+  Scenario,
+  'script' | 'variant' | 'repeats' | 'closesChapter' | 'challenge'
+> {
+  /** Plays the run, act by act. */
+  script(run: WaitingRun<State>): void;
+}
+
+/** Something that a cluster must get done, in each of several seeded runs. */
+export interface OwnGoal<State extends NodeState = NodeState> extends Omit<Trial, 'play'> {
+  /** Drives one run, and calls `missGoal` if something does not happen in time. */
+  play(run: WaitingRun<State>, seed: number): void;
+}
+
+interface OwnAttack<State extends NodeState> extends Omit<Attack, 'play'> {
+  /** The script. It returns if the rule survives, and otherwise calls `beaten` or `failsJob`. */
+  play(run: WaitingRun<State>): void;
+}
+
 /** What a chapter of your own changes in the chapter that it builds on. */
-export interface ChapterDefinition {
+export interface ChapterDefinition<State extends NodeState = NodeState> {
   readonly title: string;
   /** Your solution: the node that your file of rules exports. */
-  readonly node: RuleNode;
+  readonly node: RuleNode<State>;
   /** Three hints for each rule that students write, by the rule's name. */
   readonly hints: HintsByRule;
   /** The names of the new or changed rules that students get as they are. */
   readonly given?: readonly string[];
   /** Scripted runs that show the idea. The grader replays them, too. */
-  readonly scenarios: readonly Scenario[];
+  readonly scenarios: readonly OwnScenario<NoInfer<State>>[];
   /**
    * What a cluster must get done. Each goal is a test, and the points for safety require these
    * goals. One with the name of an inherited goal replaces that goal.
    */
-  readonly goals?: readonly Trial[];
+  readonly goals?: readonly OwnGoal<NoInfer<State>>[];
   /** Scripts that each test one of the students' rules. Each attack is a test. */
-  readonly attacks?: readonly Attack[];
+  readonly attacks?: readonly OwnAttack<NoInfer<State>>[];
   /** What must hold at every step. One with the name of an inherited check replaces that check. */
   readonly checks?: readonly Check[];
   /** The names of the inherited checks and goals that don't apply to your variant. */
@@ -55,7 +78,11 @@ export function extendChapter(
   definition: ChapterDefinition,
   own: Omit<OwnChapterInfo, 'base' | 'given'>,
 ): Assignment {
-  const { title, node, hints, scenarios, attacks = [], given = [] } = definition;
+  const { title, node, hints, attacks = [], given = [] } = definition;
+  const scenarios = definition.scenarios.map((scenario): Scenario => ({
+    ...scenario,
+    script: (run) => scenario.script(toWaitingRun(run)),
+  }));
   const rubric = extendRubric(base.rubric, definition);
 
   // A safety property stays one if it is replaced, and each new guarantee is one, too.
@@ -83,7 +110,11 @@ export function extendChapter(
 }
 
 function extendRubric(base: Rubric, definition: ChapterDefinition): Rubric {
-  const { checks = [], goals = [], without = [] } = definition;
+  const { checks = [], without = [] } = definition;
+  const goals = (definition.goals ?? []).map((goal): Trial => ({
+    ...goal,
+    play: (run, seed) => goal.play(toWaitingRun(run), seed),
+  }));
   const isKept = ({ name }: { readonly name: string }) => !without.includes(name);
   const isReplaced = ({ property }: Check) =>
     checks.some((check) => check.property.name === property.name);

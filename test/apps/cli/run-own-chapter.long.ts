@@ -1,0 +1,101 @@
+// `run` with an instructor's own chapter, with its handout, and with its traces. Opening a trace
+// must not run the code of a chapter that the user has not named.
+
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import test from 'tape';
+import { copyWitness } from '../own-chapter/witness.ts';
+import { runCliIn } from './command.ts';
+
+const traceName = 'traces/commits-with-witness.trace.jsonl';
+
+/** Copies the witness, and writes its traces. Returns the folder around it. */
+function createCourse(t) {
+  const home = dirname(copyWitness(t));
+  runCliIn(home, ['run', './21-witness', '--out', '21-witness/traces']);
+  return home;
+}
+
+function createHandout(t) {
+  const home = createCourse(t);
+  runCliIn(home, ['init', 'handout', '--chapter', '21-witness']);
+  return join(home, 'handout');
+}
+
+test('`run` prints an own chapter, and suggests commands that take its path', (t) => {
+  const { status, stdout } = runCliIn(createCourse(t), ['run', './21-witness']);
+
+  t.equal(status, 0);
+  t.match(stdout, /Only A has x=1/);
+  t.match(stdout, /run 21-witness --scenario commits-with-witness/);
+  t.match(stdout, /grade --solution --chapter 21-witness/);
+  t.end();
+});
+
+test('`--out` with a folder writes a trace and a walkthrough whose pictures exist', (t) => {
+  const folder = join(createCourse(t), '21-witness');
+
+  const page = readFileSync(join(folder, 'traces/commits-with-witness.md'), 'utf8');
+  // "](commits-with-witness.svg)", but not "](#term)"
+  const links = [...page.matchAll(/\]\(([^#)]+)\)/g)].map(([, link]) => link);
+
+  t.ok(existsSync(join(folder, traceName)));
+  t.ok(links.length > 0 && links.every((link) => existsSync(join(folder, 'traces', link))));
+  t.end();
+});
+
+test("flags that need one of the book's chapters are refused", (t) => {
+  const home = createCourse(t);
+
+  for (const flag of ['--own', '--challenge']) {
+    const { status, stderr } = runCliIn(home, ['run', '21-witness', flag]);
+    t.equal(status, 2);
+    t.match(stderr, /works only with the book's chapters/);
+  }
+  t.end();
+});
+
+test("opening a trace runs its chapter's code only if `--chapter` names the folder", (t) => {
+  const project = createHandout(t);
+  const folder = join(project, 'chapters/21-witness');
+  appendFileSync(join(folder, 'chapter.ts'), "console.error('chapter.ts has run');\n");
+
+  for (const [cwd, trace] of [
+    [project, join(folder, traceName)],
+    [folder, traceName],
+  ]) {
+    const opened = runCliIn(cwd, ['run', trace]);
+    const tested = runCliIn(cwd, ['test', trace]);
+
+    t.deepEqual([opened.status, tested.status], [0, 2]);
+    t.match(opened.stdout, /add `--chapter`[^]*Only A has x=1/);
+    t.match(tested.stderr, /Add `--chapter`/);
+    t.doesNotMatch(opened.stderr + tested.stderr, /chapter\.ts has run/);
+  }
+
+  t.match(runCliIn(folder, ['run', traceName, '--chapter', '.']).stderr, /chapter\.ts has run/);
+  t.end();
+});
+
+test('`test` replays a trace with the solution in the folder that `--chapter` names', (t) => {
+  const args = ['test', `21-witness/${traceName}`, '--chapter', '21-witness'];
+
+  const { status, stdout } = runCliIn(createCourse(t), args);
+
+  t.equal(status, 0);
+  t.match(stdout, /^ok 1 .* repeats with the rules of 21-witness/m);
+  t.end();
+});
+
+test('in a handout, `run` finds the chapter by number or name, and shows the recorded run', (t) => {
+  const project = createHandout(t);
+
+  for (const name of ['21', 'witness', '21-witness']) {
+    const { stdout } = runCliIn(project, ['run', name]);
+    // Only the solution replaces a command with "-".
+    t.match(stdout, /W appends -/, name);
+    t.doesNotMatch(stdout, /is not a witness/);
+  }
+  t.match(runCliIn(project, ['run', '21', '--exercise']).stdout, /W appends x=1/);
+  t.end();
+});
