@@ -9,6 +9,7 @@ import { runRulesFile } from '../../../../apps/own-chapter/modules.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
+import { checkLiveness } from '../../../../lib/grader/judge/liveness.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
@@ -113,6 +114,16 @@ test("the handout replays a scenario with the same acts as the instructor's grad
 
   t.ok(atInstructor.length > 0);
   t.deepEqual(inHandout, atInstructor);
+  t.end();
+});
+
+test("the base chapter decides what progress to require, and not the instructor's solution", (t) => {
+  const { node: idle } = witness.answer(mayStand('false'));
+  const maxThrows = 1;
+
+  const failure = checkLiveness(idle, { ...witness.withSolution, node: idle }, 1, maxThrows);
+
+  t.equal(failure?.isTotal, true);
   t.end();
 });
 
