@@ -100,7 +100,7 @@ const unsafeShapes = {
   'a rule that is written inside the list': [
     {
       [replacing]:
-        'replacing(extended, /*HERE*/ refine(chapter7.followLeader, { also() {} }), applyCommitted)',
+        'replacing(extended, /*HERE*/ refine(chapter7.followLeader, { also() {} }), followLeader, applyCommitted)',
     },
     /Declare this rule with `export const`/,
   ],
