@@ -135,12 +135,12 @@ test('a trace that cannot be replayed is refused with the reason, and exit code 
   const { run, write } = createWorkspace(t);
   const trace = readPackageFile('traces/03-voting/clean-election.trace.jsonl');
   write('cut.jsonl', trace.slice(0, -20));
-  write('other.jsonl', trace.replace('03-voting', '99-other'));
+  write('other.jsonl', trace.replace('03-voting', '15-other'));
   write('log.jsonl', trace.replace('"version":1', '"version":1,"log":true'));
   const messageByCommand = {
     // 'cut.jsonl:12: expected a line of JSON, but got {"step":11,…'
     'test cut.jsonl': /^cut.jsonl:\d+: expected a line of JSON.*\n$/,
-    'test other.jsonl': /There is no chapter 99-other/,
+    'test other.jsonl': /There is no chapter 15-other/,
     'test log.jsonl': /log from a real system/,
     'test gone.trace.jsonl': /^gone.trace.jsonl: this trace file does not exist/,
     'test cut.jsonl other.jsonl': /Only one trace can be replayed at a time/,
