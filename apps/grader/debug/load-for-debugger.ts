@@ -59,6 +59,13 @@ export async function loadForDebugger(
   const { text: written } = requireSubmissionFile(submitted, submitted.place);
   if (findTodoLines(written).size === 0) return { node, stops };
 
+  // The rules of an own chapter have no source that could be filled into the student's file.
+  if (chapter.own) {
+    const todos = findTodoLines(written);
+    const standIns = chapter.node.rules.filter(({ name }) => todos.has(name));
+    return { node: replaceRules(node, standIns), stops };
+  }
+
   // Our rules replace the unwritten ones, as in the graded run. They come from a second copy of the
   // program, so that no breakpoint shows a solution.
   const { text, unwritten } = fillInExercise(chapter, written);
@@ -67,10 +74,12 @@ export async function loadForDebugger(
   const referenceRules = hasRules(filledIn)
     ? filledIn.rules.filter(({ name }) => unwritten.includes(name))
     : [];
-  const rules = node.rules.map(
-    (rule) => referenceRules.find(({ name }) => name === rule.name) ?? rule,
-  );
-  return { node: nodeFromRules({ ...node, rules }), stops };
+  return { node: replaceRules(node, referenceRules), stops };
+}
+
+function replaceRules(node: ProtocolNode<Protocol>, others: ProtocolNode<Protocol>['rules']) {
+  const rules = node.rules.map((rule) => others.find(({ name }) => name === rule.name) ?? rule);
+  return nodeFromRules({ ...node, rules });
 }
 
 /** A node that `nodeFromRules` has built can be recognized by its member `edited`. */

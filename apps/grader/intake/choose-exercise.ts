@@ -31,7 +31,7 @@ export async function chooseExerciseFile(
   files: readonly LocatedFile[],
   isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
-  const blank = readBlank(chapter);
+  const blank = await readBlank(chapter);
   const assigned: AssignedFile = {
     folder: `chapters/${chapter.name}`,
     stems: ['exercise', chapter.name],
@@ -114,13 +114,18 @@ const looksLikeExercise = (text: string) =>
   ) ||
   ['replacing', 'inserting'].some((name) => parseModuleOutline(text).imports.has(name));
 
+const ownBlanks = new WeakMap<Chapter, string>();
+
 /** Returns the exercise as students get it. */
-function readBlank(chapter: Chapter): string {
+async function readBlank(chapter: Chapter): Promise<string> {
   if (!chapter.own) return readPackageFile(exerciseFile(chapter));
   // A handout's exercise.ts is the student's work, but its file of rules is a second blank.
   if (chapter.own.recorded) return readChapterFile(chapter, chapterRulesFile(chapter.name));
 
-  return '';
+  const { generateOwnBlank } = await import('../../generate/exercises/own-blank.ts');
+  const blank = ownBlanks.get(chapter) ?? generateOwnBlank(chapter);
+  ownBlanks.set(chapter, blank);
+  return blank;
 }
 
 function isUntouchedExercise(chapter: Chapter, text: string, blank: string): boolean {
