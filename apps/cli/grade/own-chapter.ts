@@ -55,6 +55,14 @@ export function refuseOwnChapterPath(folder: string, command: string, before = '
   );
 }
 
+/** A handout has none of our chapters, so `grade` without arguments would find nothing there. */
+export function refuseHandoutWithoutChapter(chaptersFolder: string): void {
+  const names = readdirSync(chaptersFolder);
+  if (names.some((name) => findChapterName(name) !== undefined)) return;
+
+  for (const name of names) refuseOwnChapterPath(join(chaptersFolder, name), 'grade', '--chapter ');
+}
+
 /** An own chapter has no file in suites/, so this makes its tests from its rubric and attacks. */
 export function buildOwnChapterSuite(assignment: Assignment, folder: string): SuiteFile {
   const { name, rubric, attacks = [] } = assignment;
@@ -76,6 +84,8 @@ export function buildOwnChapterSuite(assignment: Assignment, folder: string): Su
     for (const attack of attacks) {
       test(`Attack: ${attack.name}`, async (t) => survives(t, attack.name));
     }
+    // Like a suite's file, this has added its tests, and exports nothing.
+    return {};
   };
   return { path: join(folder, 'chapter.ts'), shown: `${name}/chapter.ts`, load };
 }

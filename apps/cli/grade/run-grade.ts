@@ -24,6 +24,7 @@ import { resolveInProject, requireProjectPath } from '../common/project.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { capstoneName, requireCapstoneFolder, formatCapstoneReport } from './capstone.ts';
 import { createFirstCrashPrinter } from './first-crash.ts';
+import { refuseHandoutWithoutChapter } from './own-chapter.ts';
 import { parseFeatureList } from '../common/choose-chapter.ts';
 import { gradeAndCloseSubmission, gradeCapstoneStages } from '../../grader/capstone.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
@@ -167,7 +168,10 @@ function requireDefaultPath(scope: GradingScope, flags: Flags): string {
       `\`--features\` needs a file to grade. Pass the file as an argument, for example:\n  ${formatCommand('grade')} FILE --features figure-2`,
     );
   }
-  return requireProjectPath('chapters');
+
+  const folder = requireProjectPath('chapters');
+  if (scope.chapters.length === 0) refuseHandoutWithoutChapter(folder);
+  return folder;
 }
 
 /** Each path is a "download": a folder or zip file with the submissions of a class. */

@@ -6,6 +6,7 @@ import { escapeXml } from '../../presentation/diagram/markup.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';
 import type { Report, TestResult } from './report.ts';
 import {
+  estimateNotice,
   groupTestsByChapter,
   isPassed,
   listGradedFiles,
@@ -89,6 +90,7 @@ function renderResults(report: Report, hasOneChapter: boolean): string[] {
     lines.push(`<h2>${heading}</h2>`, ...renderChapter(tests));
   }
   for (const line of neverRan) lines.push(`<p>${toHtmlProse(sanitizeLine(line, 1000))}</p>`);
+  if (report.isEstimate) lines.push(`<p>${estimateNotice}</p>`);
   if (report.seed !== undefined) {
     lines.push(`<p>Graded with <code>--seed ${report.seed}</code>.</p>`);
   }

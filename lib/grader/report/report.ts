@@ -149,6 +149,9 @@ export function markEstimate(
   return usesHandout && !tests.every(isPassed) ? { isEstimate: true } : {};
 }
 
+export const estimateNotice =
+  "These points are an estimate until every test passes, because a handout lacks the solution. Your instructor's grading may also have more tests.";
+
 export interface Score {
   readonly points: number;
   readonly maxPoints: number;

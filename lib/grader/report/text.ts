@@ -6,6 +6,7 @@ import type { TerminalStyle } from '../../terminal/text.ts';
 import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
 import type { Report, TestStatus, TestResult } from './report.ts';
 import {
+  estimateNotice,
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
@@ -271,9 +272,6 @@ function wrapInMargin(line: string, margin: string): string[] {
     return `${margin}${indent}${row}`.trimEnd();
   });
 }
-
-const estimateNotice =
-  "These points are an estimate until every test passes, because a handout lacks the solution. Your instructor's grading may also have more tests.";
 
 function formatScoreLines({ seed, tests, isEstimate }: Report): string[] {
   const count = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;

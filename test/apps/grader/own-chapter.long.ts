@@ -112,7 +112,7 @@ test('the debugger loads an unfinished exercise, and can step it', async (t) => 
   const place = 'chapters/21-witness/exercise';
   const { node } = await loadForDebugger(path, place, join(folder, '21-witness'));
 
-  const { state } = node.init('A', ['B', 'W']);
+  const state = node.init('A', ['B', 'W']);
   t.equal(node.step(state, { type: 'ElectionTimeout' }).state.role, 'pre-candidate');
 });
 

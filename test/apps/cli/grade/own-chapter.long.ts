@@ -12,6 +12,9 @@ import { runCliIn } from '../short-gradings.ts';
 
 const blank = generateOwnBlank(loadOwnChapter(witnessFolder));
 
+/** This witness keeps its commands. */
+const storingWitness = witnessSolution.replace("me.id === 'W'", 'false');
+
 /** This witness stands for election, because it has lost the condition of its first rule. */
 const standingWitness = witnessSolution.replace("(me) => me.id !== 'W'", '() => true');
 
@@ -20,7 +23,7 @@ const run = (folder: string, args: string) => runCliIn(folder, args.split(' '));
 /** A student's project, whose chapter.ts and second blank leave a file behind if they ever run. */
 function buildSpyingProject(at: string, exercise: string) {
   const evidence = join(createFolderWith({}), 'has-run');
-  const spy = `require('node:fs').writeFileSync(${JSON.stringify(evidence)}, '');\n`;
+  const spy = `process.getBuiltinModule('node:fs').writeFileSync(${JSON.stringify(evidence)}, '');\n`;
   const files = {
     [`${at}/chapter.ts`]: spy + witnessFiles()['21-witness/chapter.ts'],
     [`${at}/witness.ts`]: spy + blank,
@@ -43,13 +46,13 @@ test("a submission's chapter.ts never runs, unless `--chapter` names its folder"
     [course, 'grade ada/chapters/21-witness', /never name a folder that a student/],
     [course, 'grade ada/chapters/21-witness --solution', /never name a folder that a student/],
     [course, 'grade ada --chapter 3', /No exercise was found/],
-    [project, 'grade', /No exercise was found/],
+    [project, 'grade', /grade --chapter chapters.21-witness\n/],
     [project, 'grade 21', /grade --chapter chapters.21-witness\n/],
     [project, 'grade --chapter 21', /grade --chapter chapters.21-witness\n/],
     [chapters, 'grade 21-witness', /never name a folder that a student/],
     [project, 'test 21', /test chapters.21-witness\n/],
     [project, 'test chapters/21-witness/course.ts', /never name a folder that a student/],
-    [project, 'test 3 chapters/21-witness', /No exercise was found/],
+    [project, 'test 3 chapters/21-witness', /exercise.ts cannot be loaded/],
   ] as const) {
     const { stdout, stderr } = run(folder, args);
 
@@ -68,7 +71,7 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
     ...witnessFiles(),
     'course.json': '{ "seed": 1 }',
     'class/ada.zip': await zipFiles(files),
-    'class/bob/21-witness.ts': standingWitness,
+    'class/bob/21-witness.ts': storingWitness,
     'class/bob/exercise.ts': blank,
   });
   const gradeClass = () =>
@@ -77,7 +80,7 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
 
   const first = gradeClass();
   t.match(first, /ada +110\b/);
-  t.match(first, /bob +10\b/, 'the untouched blank does not count');
+  t.match(first, /bob +15\b/, 'the untouched blank does not count');
   t.doesNotMatch(first, /Please check/);
   t.notOk(hasRun());
   t.match(readFileSync(join(course, 'graded/.rows.json'), 'utf8'), /Raft notebook: 21-witness/);
@@ -90,7 +93,7 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
 });
 
 test('a verdict hides the hidden test, offers no harm run, and names a run that opens', (t) => {
-  const course = createFolderWith({ ...witnessFiles(), 'bob.ts': standingWitness });
+  const course = createFolderWith({ ...witnessFiles(), 'bob.ts': storingWitness });
 
   const { stdout } = run(course, 'grade bob.ts --chapter ./21-witness --seed 1 --skip-types');
 
