@@ -5,10 +5,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import { isOwnChapterName } from '../../../lib/chapter/own-chapter.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-
-/** Whether a name has the form of an own chapter's: a number from 20 to 99, and a topic. */
-export const isOwnChapterName = (name: string): boolean => /^[2-9]\d-[a-z0-9-]+$/.test(name);
 
 const topicOf = (name: string) => name.slice('21-'.length);
 

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { chapterRulesFile, exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
-import { readChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import { isOwnChapterName, readChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines, listGaps } from '../../../lib/exercise/gaps.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
@@ -23,7 +23,6 @@ import type { LocatedFile } from './contents.ts';
 import { createOurFolderMatcher, isClone } from './contents.ts';
 import { isScriptFileName, originalStemOf, stemOf } from './sources.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
-import { isOwnChapterName } from '../course/own-chapters.ts';
 
 /** A file's path must name the chapter, unless this is the only chapter that is graded. */
 export async function chooseExerciseFile(

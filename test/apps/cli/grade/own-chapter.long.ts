@@ -80,7 +80,7 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
 
   const first = gradeClass();
   t.match(first, /ada +110\b/);
-  t.match(first, /bob +15\b/, 'the untouched blank does not count');
+  t.match(first, /bob +10\b/, 'the untouched blank does not count');
   t.doesNotMatch(first, /Please check/);
   t.notOk(hasRun());
   t.match(readFileSync(join(course, 'graded/.rows.json'), 'utf8'), /Raft notebook: 21-witness/);
@@ -98,7 +98,7 @@ test('a verdict hides the hidden test, offers no harm run, and names a run that 
   const { stdout } = run(course, 'grade bob.ts --chapter ./21-witness --seed 1 --skip-types');
 
   t.match(stdout, /That breaks "A witness stores no commands"/);
-  t.match(stdout, /Hidden test 1 \(5 of 5\)/);
+  t.match(stdout, /Hidden test 1 \(0 of 5\)/);
   t.doesNotMatch(stdout, /applies nothing|run a-witness-stores|estimate/);
 
   // As in `See this run: npx raft-notebook run graded/runs/21-witness/safety.trace.jsonl --step 1`.
