@@ -24,7 +24,7 @@ function createCourse(files = {}) {
 const messageOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'no error',
-    (error) => error.message,
+    (error) => String(error.message),
   );
 
 async function openProgram(path: string, chapter) {
