@@ -62,7 +62,9 @@ export async function loadForDebugger(
   // The rules of an own chapter have no source that could be filled into the student's file.
   if (chapter.own) {
     const todos = findTodoLines(written);
-    const standIns = chapter.node.rules.filter(({ name }) => todos.has(name));
+    const reference: RaftNode = chapter.node;
+    const rules = hasRules(reference) ? reference.rules : [];
+    const standIns = rules.filter(({ name }) => todos.has(name));
     return { node: replaceRules(node, standIns), stops };
   }
 
