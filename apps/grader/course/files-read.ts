@@ -9,7 +9,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { isInTemporaryFolder } from '../submission/confine/temporary-folder.ts';
+import { isInTemporaryFolder } from '../../../lib/grader/child-process/temporary-folder.ts';
 
 /** Maps each path to a hash. Paths start at the course's folder, so that the course can move. */
 export type FilesRead = Readonly<Record<string, string>>;

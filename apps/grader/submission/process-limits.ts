@@ -19,7 +19,10 @@ import type { Sandbox } from './bubblewrap.ts';
 import { toRealPath } from './confine/mounts.ts';
 import { findGoCompanions, nameOnDisk, readSources } from './confine/read-sources.ts';
 import { listWords, wrapInSandbox } from './confine/sandboxed-commands.ts';
-import { fillTemporaryFolder, markerVariable } from './confine/temporary-folder.ts';
+import {
+  fillTemporaryFolder,
+  markerVariable,
+} from '../../../lib/grader/child-process/temporary-folder.ts';
 import { listGoBuildsToTry, offlineGoEnv } from './go-files.ts';
 import {
   findGoToolchain,

@@ -4,12 +4,12 @@
 
 import { dirname, resolve } from 'node:path';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import { NotRunError } from '../intake/items.ts';
 import type { Sandbox } from './bubblewrap.ts';
 import { findSandboxProblem } from './bubblewrap.ts';
 import { listSystemPaths } from './confine/mounts.ts';
 import type { ConfinedProgram } from './process-limits.ts';
-import type { ProgramCommands } from './programs.ts';
 
 export interface SandboxPolicy {
   /** Whether a Python or Go program that is found runs outside the sandbox. */
@@ -26,7 +26,7 @@ export interface SandboxPolicy {
 export interface Sandboxing {
   readonly sandbox: Sandbox;
   /** The user's commands, as they were before they were wrapped, if `--exec` starts the program. */
-  readonly commands?: ProgramCommands;
+  readonly commands?: Omit<ExternalProgram, 'folder'>;
   /** Prepares the program once more, in a new folder that shares nothing with the first. */
   readonly openCopy: () => Promise<ConfinedProgram>;
 }

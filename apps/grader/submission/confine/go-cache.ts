@@ -10,7 +10,10 @@ import { promisify } from 'node:util';
 import { NotRunError } from '../../intake/items.ts';
 import { offlineGoEnv } from '../go-files.ts';
 import { readOutputLines } from '../toolchains.ts';
-import { createTemporaryFolder, markerVariable } from './temporary-folder.ts';
+import {
+  createTemporaryFolder,
+  markerVariable,
+} from '../../../../lib/grader/child-process/temporary-folder.ts';
 
 const run = promisify(execFile);
 

@@ -9,7 +9,7 @@ import { NotRunError } from '../../intake/items.ts';
 import type { Sandbox } from '../bubblewrap.ts';
 import { listSandboxWords, tryInSandbox } from '../bubblewrap.ts';
 import { copyStandardCache } from './go-cache.ts';
-import { markerVariable } from './temporary-folder.ts';
+import { markerVariable } from '../../../../lib/grader/child-process/temporary-folder.ts';
 import { findExecutable, findToolchain } from './toolchain-files.ts';
 
 /** Scripts for a shell. `loop` is like `command`, but restarts the program after a crash. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import test from 'tape';
 import { haveFilesChanged, recordFilesRead } from '../../../../apps/grader/course/files-read.ts';
-import { createTemporaryFolder } from '../../../../apps/grader/submission/confine/temporary-folder.ts';
+import { createTemporaryFolder } from '../../../../lib/grader/child-process/temporary-folder.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 const createCourse = () =>
