@@ -127,9 +127,10 @@ function playMonitored(
     script.play(run, seed, plan.abilities ?? rubric.abilities);
     isComplete = nodeThrows.length === 0 && !monitor.unread;
   } catch (error) {
-    // Once the node has thrown or broken a check, a script can't be expected to cope with it.
-    const hasNodeFailed = nodeThrows.length > 0 || monitor.hasStopped;
-    if (!hasNodeFailed) rethrowIfFromChapter(error);
+    // A script can't be expected to cope with a step that an exception has undone, or with a run
+    // that a violation has cut short.
+    const isDisturbed = nodeThrows.length > 0 || (!goal && monitor.hasStopped);
+    if (!isDisturbed) rethrowIfFromChapter(error);
 
     // A missed deadline counts only in a run with a goal, and not after damage that the protocol
     // itself allows.

@@ -134,14 +134,16 @@ test("the API grades by a chapter's path", async (t) => {
 
 test("an exception in the chapter's check, goal, or attack gives no grade", async (t) => {
   const bug = 'JSON.parse("null").oops;';
-  for (const [kind, line, buggy] of [
+  const unsafeWitness = witnessSolution.replace("me.id === 'W'", 'false');
+  for (const [kind, line, buggy, exercise = witnessSolution] of [
     ['check', "node === 'W' &&", `node === 'W' && JSON.parse("null").oops &&`],
     ['goal', 'run.heal();', bug],
+    ['goal, with an unsafe node', 'run.heal();', bug, unsafeWitness],
     ['attack', "run.timeout('W');", bug],
   ] as const) {
     const { folder, chapter } = createCourse({
       ...witnessFiles((text) => text.replace(line, buggy)),
-      'ada.ts': witnessSolution,
+      'ada.ts': exercise,
     });
     const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
     const job = { chapter: chapter.name, chapterFolder: chapter.own?.folder, submitted, seed: 1 };
