@@ -1,8 +1,9 @@
 // The files that `raft-notebook init --course` writes for an instructor: the seed for grading, the
-// points for each test, and two examples of a course's own tests.
+// points for each test, two examples of a course's own tests, and an example of an own chapter.
 
 import { randomInt } from 'node:crypto';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import { readPackageFile } from '../../../lib/files/root.ts';
 import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { courseSettingsFile } from '../../grader/course/course.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
@@ -23,6 +24,17 @@ function addExamplePoints(chapter: string, defaults: ReadonlyMap<string, number>
   return Object.fromEntries([...defaults].toSpliced(afterSafety, 0, ...examples));
 }
 
+const exampleChapter = '20-commit-notice';
+
+/** The chapter needs no entry in the course's settings or points, so they don't depend on it. */
+function readExampleChapter(): Record<string, string> {
+  const files = ['chapter.ts', 'commit-notice.ts', 'course.ts'].map(
+    (name) =>
+      [`${exampleChapter}/${name}`, readPackageFile(`starters/own-chapter/${name}`)] as const,
+  );
+  return Object.fromEntries(files);
+}
+
 /** Returns the text of each file by its path. `source` is where npm gets raft-notebook. */
 export function buildCourseFiles(source: string): Record<string, string> {
   const points = [...resolveAssignmentPoints(milestones).chapters].map(([name, tests]) => [
@@ -35,6 +47,7 @@ export function buildCourseFiles(source: string): Record<string, string> {
     'points.json': formatJson(Object.fromEntries(points) as object),
     '03-voting/course.ts': votingExample,
     'capstone-restart/course.ts': capstoneExample,
+    ...readExampleChapter(),
     'package.json': formatJson({
       name: 'my-course',
       private: true,
@@ -56,7 +69,7 @@ export function buildCourseFiles(source: string): Record<string, string> {
         compilerOptions: { module: 'commonjs', moduleResolution: 'bundler', rootDir: '.' },
         ignore: ['node_modules/(?!(.*/)?raft-notebook/suites/)'],
       },
-      include: ['*/course.ts'],
+      include: ['*/course.ts', '*/chapter.ts'],
     }),
     '.gitignore': 'node_modules/\ngraded*/\nsubmissions*\nlate/\n',
     'README.md': readme,
@@ -72,6 +85,7 @@ This folder has your course's settings for the Raft notebook. Keep it private, b
 | \`${courseSettingsFile}\` | the seed for grading, and the list of hidden tests |
 | \`points.json\` | what each test is worth |
 | \`03-voting/course.ts\`, \`capstone-restart/course.ts\` | examples of your own tests |
+| \`${exampleChapter}/\` | an example of a chapter of your own; its solution is public, so copy it and change it |
 
 Run \`npm install\` once. Then, with chapter 3 as the assignment:
 
@@ -85,6 +99,7 @@ Everybody's points are in \`graded/summary.csv\`. If the output has a list under
 When you grade again, also read the list of grades that changed.
 
 The whole guide is in \`node_modules/raft-notebook/docs/teaching.md\`.
+To write a chapter whose solution stays private, read \`own-chapter.md\` in the same folder.
 `;
 
 const votingExample = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts

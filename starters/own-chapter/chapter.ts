@@ -1,0 +1,94 @@
+// What the chapter teaches and tests. Students get this file, so keep the solution out of it.
+
+import { beaten, chapterAfter, failsJob, missGoal } from 'raft-notebook';
+import { commitNotice } from './commit-notice.ts';
+
+const nodes = ['A', 'B', 'C'];
+
+export default chapterAfter(6, {
+  title: 'Commit notices',
+  node: commitNotice,
+  hints: {
+    'announce-commit': [
+      'How does the leader know that it has news?',
+      'It compares commitIndex with announcedIndex, and then brings announcedIndex up to date.',
+      'Use act.broadcast, and me.log.termAt for entryTerm.',
+    ],
+    'learn-from-notice': [
+      'Can two logs have different entries at the same index?',
+      'An entry is identified by its index and its term. And commitIndex never decreases.',
+      'Compare me.log.termAt(notice.index) with the notice.',
+    ],
+  },
+  scenarios: [
+    {
+      name: 'no-heartbeat-needed',
+      title: 'The followers apply a command without a heartbeat',
+      about: 'A leads, and a client sends it x=1. No timer runs out after that.',
+      nodes,
+      script(run) {
+        run.timeout('A');
+        run.settle();
+        run.request('A', 'x=1');
+        run.settle();
+      },
+      outcome: {
+        says: 'B and C have applied x=1, which follows the no-op in the log.',
+        nodes: { B: { lastApplied: 2 }, C: { lastApplied: 2 } },
+      },
+    },
+  ],
+  goals: [
+    {
+      name: 'applies-at-once',
+      title: 'Followers apply a command before the next heartbeat',
+      paper: 'our own addition to §5.3',
+      says: 'Every node applies a command without waiting for a timer.',
+      runs: 1,
+      nodes: () => nodes,
+      play(run) {
+        run.timeout('A');
+        run.settle();
+        run.request('A', 'x=1');
+        run.settle();
+        const late = nodes.find((id) => run.stateOf(id).lastApplied !== 2);
+        if (late) missGoal(`${late} has not applied x=1, and no message is in flight`);
+      },
+    },
+  ],
+  attacks: [
+    {
+      name: 'a notice about an entry that the node lacks',
+      rule: 'learn-from-notice',
+      nodes,
+      targets: nodes,
+      play(run) {
+        // A appends x=1 at index 2, but can't send it. B's no-op is committed at that index.
+        run.timeout('A');
+        run.settle();
+        run.partition(['A'], ['B', 'C']);
+        run.request('A', 'x=1');
+        run.settle();
+        run.heal();
+        run.timeout('B');
+        run.settle('B', 'C');
+        if (run.stateOf('C').commitIndex !== 2) {
+          failsJob({
+            network: "The network delivers B's notice about entry 2 to C, which has that entry.",
+            node: 'Your C does not commit it.',
+            risk: 'C has to wait for the next heartbeat.',
+          });
+        }
+
+        run.deliver('CommitNotice', 'B', 'A');
+        if (run.stateOf('A').commitIndex === 2) {
+          beaten({
+            network: "B's notice about entry 2 reaches A before the entry does.",
+            node: 'Your A commits its own entry 2, x=1.',
+            risk: 'A applies a command that B and C never will.',
+          });
+        }
+      },
+    },
+  ],
+});
