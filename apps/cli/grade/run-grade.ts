@@ -47,6 +47,10 @@ import {
   assertIsNotCourse,
   assertSomeProgramStarts,
 } from '../../grader/submission/sandbox-trial.ts';
+import {
+  assertBlankEarnsNothing,
+  assertChapterIsSound,
+} from '../../grader/self-check/self-check.ts';
 import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
 import { findDebuggableFile } from '../../grader/submission/single-file.ts';
 import {
@@ -312,13 +316,21 @@ async function gradeSolution(
   assertOutputsReplaceable(flags, runsFolder);
 
   const submission = buildReferenceSubmission(chosenOrAllChapters(asked));
+
+  // This precedes the course's tests, which would stop at the solution's first fault.
+  const seed = chooseSeed(await loadCourse(flags.course, [], flags.seed));
+  for (const chapter of submission.chapters) assertChapterIsSound(chapter, seed);
+
   const course = await loadCourseAndWarn(flags, submission.chapters);
   assertOutputsWritable(flags, runsFolder);
+  for (const chapter of submission.chapters) {
+    await assertBlankEarnsNothing(chapter, { course, workers, seed });
+  }
 
   const report = await gradeAndCloseSubmission(submission, asked, {
     course,
     workers,
-    seed: chooseSeed(course),
+    seed,
     // Type errors cost no points, and a teacher has no code here to correct.
     skipTypes: true,
     runs: { folder: runsFolder },

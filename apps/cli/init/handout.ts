@@ -12,6 +12,7 @@ import { packageRoot } from '../../../lib/files/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
+import { assertChapterIsSound } from '../../grader/self-check/self-check.ts';
 import { loadOwnChapter } from '../../own-chapter/load.ts';
 import { buildHandout } from './handout-files.ts';
 import {
@@ -23,6 +24,9 @@ import {
 } from './package-source.ts';
 import { buildSupportFiles, writeMissingFiles } from './project-files.ts';
 
+/** Any seed will do for checking the chapter. A fixed one gives the same answer every time. */
+const checkSeed = 1;
+
 export function initHandout(folder: string, chapterFolder: string, from = packageRoot): void {
   requireSeparateEmptyFolder(folder, chapterFolder);
   const chapter = loadOwnChapter(chapterFolder);
@@ -32,6 +36,8 @@ export function initHandout(folder: string, chapterFolder: string, from = packag
     );
   }
   const { files, sharedHelpers } = buildHandout(chapter);
+  // Otherwise `watch` could reject a correct exercise, or call an unfinished one solved.
+  assertChapterIsSound(chapter, checkSeed);
 
   const draft = mkdtempSync(join(tmpdir(), 'raft-handout-'));
   try {

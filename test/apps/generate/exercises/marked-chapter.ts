@@ -81,7 +81,7 @@ export const pings = inserting(refined, notePing, { before: 'acknowledge' });
 // SECRET at the end
 `;
 
-export const definition = `import { chapterAfter } from 'raft-notebook';
+export const definition = `import { chapterAfter, missGoal } from 'raft-notebook';
 import { pings } from './pings.ts';
 
 export default chapterAfter(7, {
@@ -97,6 +97,21 @@ export default chapterAfter(7, {
       run.mainPoint('B has pinged A', 'It has heard from A.');
     },
     outcome: { says: 'A leads.', nodes: { A: { role: 'leader' } } },
+  }],
+  goals: [{
+    name: 'notes-a-ping', title: 'Notes a ping', paper: 'thesis §6.2', says: 'A notes the ping.',
+    runs: 1, nodes: () => ['A', 'B', 'C'],
+    play(run) {
+      run.timeout('A');
+      run.settle();
+      run.timeout('A', 'heartbeat');
+      run.deliver('AppendEntries', 'A', 'B');
+      // Only a follower notes a ping, so A has to step down first.
+      run.timeout('A');
+      run.timeout('A');
+      run.settle();
+      if (run.stateOf('A').pingedBy.length === 0) missGoal('A notes no ping');
+    },
   }],
 });
 `;

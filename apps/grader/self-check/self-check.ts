@@ -1,0 +1,63 @@
+// Checks a chapter that an instructor has written, before students get it: the solution must pass
+// every built-in test, no assigned rule may be free to skip, and the blank (the exercise with its
+// todos) must load and earn nothing. Each function throws a UsageError that lists what is wrong.
+
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { isPassed } from '../../../lib/grader/report/report.ts';
+import { UsageError } from '../../../lib/terminal/flags.ts';
+import { generateOwnBlank } from '../../generate/exercises/own-blank.ts';
+import type { GradingOptions } from '../grade.ts';
+import { gradeSubmission } from '../grade.ts';
+import { buildSubmittedFromText } from '../intake/imports.ts';
+import { listSolutionFaults } from './solution-faults.ts';
+import { listFreeShortcuts } from './untested-rules.ts';
+
+const formatList = (lines: readonly string[]) => lines.map((line) => `  ${line}`).join('\n');
+
+/** Does nothing for a chapter of the book, which our own tests check. */
+export function assertChapterIsSound(chapter: Assignment, seed: number): void {
+  if (!chapter.own) return;
+  const { base } = chapter.own;
+
+  const faults = listSolutionFaults(chapter, seed);
+  if (faults.length > 0) {
+    throw new UsageError(
+      `The solution of ${chapter.name} fails the chapter's own tests:\n${formatList(faults)}\nCorrect the solution or the test. If an inherited check or goal doesn't apply to your variant, add its name to \`without\` in chapter.ts. To see a run that breaks a check or misses a goal, run \`grade\` with the solution's file in place of \`--solution\`.`,
+    );
+  }
+
+  const shortcuts = listFreeShortcuts(chapter, base, seed);
+  if (shortcuts.length > 0) {
+    throw new UsageError(
+      `In ${chapter.name}, a student can get full built-in points without doing all the work:\n${formatList(shortcuts)}\nIn chapter.ts, add a goal, a check, or an attack that fails in that case. A test in course.ts is not enough, because \`watch\` would still call the exercise solved.`,
+    );
+  }
+}
+
+/** Grades the blank as if a student had handed it in. Does nothing for a chapter of the book. */
+export async function assertBlankEarnsNothing(
+  chapter: Assignment,
+  grading: Pick<GradingOptions, 'course' | 'workers' | 'seed'>,
+): Promise<void> {
+  if (!chapter.own) return;
+
+  const submitted = buildSubmittedFromText(chapter, generateOwnBlank(chapter));
+  const exercises = new Map([[chapter, { submitted, notes: [] }]]);
+  const { tests } = await gradeSubmission(
+    { title: 'the blank', chapters: [chapter], exercises },
+    { ...grading, skipTypes: true, runs: undefined },
+  );
+
+  const passed = tests.filter(isPassed);
+  if (passed.length > 0) {
+    throw new UsageError(
+      `The blank exercise of ${chapter.name} passes these tests, so a student would get points for no work:\n${formatList(passed.map(({ name }) => name))}\nIn chapter.ts, make each of them depend on an assigned rule.`,
+    );
+  }
+
+  // A blank that loads gets as far as a todo.
+  if (tests.some(({ waitsForTodo }) => waitsForTodo)) return;
+  throw new UsageError(
+    `The blank exercise of ${chapter.name} does not load, so students could not start from it:\n  ${tests[0]?.verdict}`,
+  );
+}

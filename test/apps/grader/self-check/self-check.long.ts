@@ -1,0 +1,140 @@
+// `grade --solution --chapter PATH` checks an instructor's own chapter. These tests run it on the
+// witness, on the example in a new course, and on copies of those with a mistake.
+
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import test from 'tape';
+import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { playPlan } from '../../../../lib/grader/judge/play.ts';
+import { runCliIn } from '../../cli/command.ts';
+import { createFolderWith } from '../handed-in.ts';
+
+const witness = join(packageRoot, 'test/cases/own-chapter/21-witness');
+const course = createFolderWith({});
+runCliIn(course, ['init', '.', '--course']);
+const example = join(course, '20-commit-notice');
+
+/** Checks a copy of a chapter, in whose definition `overrides` replaces some fields. */
+function checkCopy(original: string, overrides = '', editSolution = (text: string) => text) {
+  const folder = createFolderWith({});
+  const name = basename(original);
+  cpSync(original, join(folder, name), { recursive: true });
+
+  const file = join(folder, name, 'chapter.ts');
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/\}\);\n$/, `${overrides}});\n`));
+  const solution = join(folder, name, `${name.slice('21-'.length)}.ts`);
+  writeFileSync(solution, editSolution(readFileSync(solution, 'utf8')));
+
+  return runCliIn(folder, ['grade', '--solution', '--chapter', `./${name}`, '--seed', '1']);
+}
+
+test('the witness and the example pass', (t) => {
+  for (const chapter of [witness, example]) {
+    const { status, stderr } = checkCopy(chapter);
+    t.equal(status, 0, stderr);
+  }
+  t.end();
+});
+
+test('every check that the solution breaks is listed, by the name that `without` takes', (t) => {
+  const { status, stderr } = checkCopy(witness, 'without: [],');
+
+  const listed = [...stderr.matchAll(/The check '(.*?)':/g)].map(([, name]) => name);
+  t.equal(status, 2);
+  t.deepEqual(listed.sort(), [
+    'An election timeout starts an election',
+    'Log Matching',
+    'Only entries that match the leader count',
+  ]);
+  t.end();
+});
+
+test('a missed goal, a lost attack, and wrong scenarios are listed together', (t) => {
+  const scenario = `title: 'T', about: 'A.', nodes`;
+  const { status, stderr } = checkCopy(
+    example,
+    `goals: [{ name: 'never', title: 'T', paper: 'P', says: 'S.', runs: 1, nodes: () => nodes, play: () => missGoal('it is too late') }],
+    attacks: [{ name: 'a trick', rule: 'announce-commit', nodes, targets: nodes, play: () => beaten({ network: 'N.', node: 'Lost.', risk: 'R.' }) }],
+    scenarios: [
+      { name: 'idle', ${scenario}, script() {}, outcome: { says: 'S.', nodes: { A: { role: 'leader' } } } },
+      { name: 'stuck', ${scenario}, script: (run) => run.deliver('RequestVote', 'A', 'B'), outcome: { says: 'S.', nodes: {} } },
+    ],`,
+  );
+
+  t.equal(status, 2);
+  t.match(stderr, /The goal 'never': it is too late/);
+  t.match(stderr, /The attack 'a trick': N\. Lost\./);
+  t.match(
+    stderr,
+    /The scenario 'idle': A ends with role "follower", but the outcome says "leader"/,
+  );
+  t.match(stderr, /The scenario 'stuck': Its script stops/);
+  t.end();
+});
+
+test('a rule that can do nothing, or stay as in the base, is named', (t) => {
+  const { status, stderr } = checkCopy(witness, 'goals: [], attacks: [], checks: [],');
+
+  t.equal(status, 2);
+  t.match(stderr, /The rule 'start-pre-vote' can stay as it is in 07-prevote/);
+  t.match(stderr, /The rule 'forget-commands' can do nothing/);
+  t.match(stderr, /add a goal, a check, or an attack/);
+  t.end();
+});
+
+test('rules that are tested only against each other can all be skipped together', (t) => {
+  const goal = `{ name: 'all-or-none', title: 'T', paper: 'P', says: 'S.', runs: 1, nodes: () => nodes, play(run) {
+    run.timeout('W');
+    const isSilent = run.cluster.inFlight.length === 0;
+    run.dropAll();
+    run.timeout('A');
+    run.settle();
+    run.timeout('A', 'heartbeat');
+    run.settle();
+    const { log, lastApplied } = run.stateOf('W');
+    const signs = [isSilent, log.entryAt(1).command === '-', lastApplied === 0];
+    if (new Set(signs).size > 1) missGoal('W is only partly a witness');
+  } }`;
+
+  const { status, stderr } = checkCopy(witness, `goals: [${goal}], attacks: [], checks: [],`);
+
+  t.equal(status, 2);
+  t.match(stderr, /The rules .* can all be skipped together, which leaves 07-prevote/);
+  t.end();
+});
+
+test('a chapter whose blank does not load in the sandbox is refused', (t) => {
+  // The solution runs in Node.js, which has `process.cwd`, but a submission does not.
+  const { status, stderr } = checkCopy(example, '', (text) =>
+    text.replace('announcedIndex: 0', 'announcedIndex: process.cwd().length * 0'),
+  );
+
+  t.equal(status, 2);
+  t.match(stderr, /The blank exercise of 20-commit-notice does not load/);
+  t.end();
+});
+
+test('the example keeps every check of its base, and its rules fire in most inherited runs', (t) => {
+  const { node, rubric, hints, own } = loadOwnChapter(example);
+  const plans = planRuns(own.base, 1);
+
+  const firedByRun = plans.map((plan) => {
+    const fired = new Set();
+    function step(state, event) {
+      const result = node.step(state, event);
+      for (const { rule, refused } of result.fired) if (refused === undefined) fired.add(rule);
+      return result;
+    }
+    playPlan(plan, { init: node.init, step }, rubric, { checks: [], maxThrows: 1 });
+    return fired;
+  });
+
+  t.deepEqual(rubric.checks, own.base.rubric.checks);
+  for (const rule of Object.keys(hints)) {
+    const count = firedByRun.filter((fired) => fired.has(rule)).length;
+    t.ok(count > plans.length / 2, `${rule} fires in ${count} of ${plans.length} runs`);
+  }
+  t.end();
+});
