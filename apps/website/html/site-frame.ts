@@ -196,6 +196,7 @@ function listSidebarLinks(): SidebarLink[] {
     { file: 'docs/glossary.md', title: 'Glossary' },
     { file: 'about.md', title: 'Tools and manual' },
     { file: 'docs/grading.md', title: 'Grading' },
+    { file: 'docs/own-chapter.md', title: 'Write your own chapter' },
     { file: 'CHANGELOG.md', title: 'Changelog' },
     { file: 'CONTRIBUTING.md', title: 'Contributing' },
   ];
