@@ -3,8 +3,9 @@
 // checks and goals no longer apply.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
-import { recordScenario } from '../../../lib/chapter/scenario.ts';
+import { listChapterProperties, recordScenario } from '../../../lib/chapter/scenario.ts';
 import { describeViolationFacts } from '../../../lib/checks/property.ts';
 import { playAttack } from '../../../lib/grader/judge/attacks.ts';
 import { computeVerdict } from '../../../lib/grader/judge/judge.ts';
@@ -13,20 +14,12 @@ import { differences } from '../../../lib/node/canonical.ts';
 
 /** Returns a line for each failure. It names a check or a goal as `without` expects it. */
 export function listSolutionFaults(chapter: Assignment, seed: number): string[] {
-  const scenarioFaults = new Map(
-    chapter.scenarios.map((scenario) => [scenario, listScenarioFaults(chapter, scenario)]),
+  const scenarioFaults = chapter.scenarios.flatMap((scenario) =>
+    listOutcomeFaults(chapter, scenario).map(
+      (fault) => `The scenario '${scenario.name}': ${fault}`,
+    ),
   );
-  // The grader replays the scenarios, which is impossible if a script throws.
-  const scenarios = chapter.scenarios.filter((each) => scenarioFaults.get(each)?.length === 0);
-  const scenariosFrom = (chapter.scenariosFrom ?? [chapter]).map((each) =>
-    each.name === chapter.name ? { ...each, scenarios } : each,
-  );
-
-  return [
-    ...listRubricFaults({ ...chapter, scenariosFrom }, seed),
-    ...listAttackFaults(chapter),
-    ...[...scenarioFaults.values()].flat(),
-  ];
+  return [...listRubricFaults(chapter, seed), ...listAttackFaults(chapter), ...scenarioFaults];
 }
 
 /** Checking stops at the first violation of safety, so we grade again without the broken checks. */
@@ -75,18 +68,16 @@ function listAttackFaults({ attacks = [], node }: Chapter): string[] {
   });
 }
 
-function listScenarioFaults(chapter: Chapter, scenario: Scenario): string[] {
-  const label = `The scenario '${scenario.name}'`;
-  try {
-    return listOutcomeFaults(chapter, scenario).map((fault) => `${label}: ${fault}`);
-  } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
-    return [`${label}: Its script stops: ${reason}`];
-  }
-}
-
 function listOutcomeFaults(chapter: Chapter, scenario: Scenario): string[] {
-  const { run } = recordScenario(chapter, scenario);
+  const { run, trace } = recordScenario(chapter, scenario);
+
+  const { violates } = scenario.outcome;
+  if (violates !== undefined) {
+    const promised = listChapterProperties(chapter).filter(({ name }) => name === violates);
+    const { violation } = replayBehavior(trace, chapter.node, promised);
+    if (!violation) return [`The outcome says that it violates '${violates}', but it does not.`];
+  }
+
   return Object.entries(scenario.outcome.nodes).flatMap(([id, fields]) =>
     differences(fields, run.stateOf(id)).map(
       ({ field, expected, actual }) =>

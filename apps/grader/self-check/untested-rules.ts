@@ -1,7 +1,7 @@
 // Finds the assigned rules that a student could skip. The runs that a chapter inherits know nothing
-// of its new idea, so unless the author adds a goal, a check, or an attack, a rule that does nothing
-// can get full points. We try such "shortcuts" on the built-in tests, because those decide whether
-// `watch` calls an exercise solved.
+// of its new idea, so unless the author adds a goal, a check, or an attack, a rule that does
+// nothing can get full points. We try such "shortcuts" on the built-in tests, because those decide
+// whether `watch` calls an exercise solved.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';

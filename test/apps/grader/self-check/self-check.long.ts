@@ -59,7 +59,7 @@ test('a missed goal, a lost attack, and wrong scenarios are listed together', (t
     attacks: [{ name: 'a trick', rule: 'announce-commit', nodes, targets: nodes, play: () => beaten({ network: 'N.', node: 'Lost.', risk: 'R.' }) }],
     scenarios: [
       { name: 'idle', ${scenario}, script() {}, outcome: { says: 'S.', nodes: { A: { role: 'leader' } } } },
-      { name: 'stuck', ${scenario}, script: (run) => run.deliver('RequestVote', 'A', 'B'), outcome: { says: 'S.', nodes: {} } },
+      { name: 'harmless', ${scenario}, script() {}, outcome: { says: 'S.', nodes: {}, violates: 'Log Matching' } },
     ],`,
   );
 
@@ -70,7 +70,7 @@ test('a missed goal, a lost attack, and wrong scenarios are listed together', (t
     stderr,
     /The scenario 'idle': A ends with role "follower", but the outcome says "leader"/,
   );
-  t.match(stderr, /The scenario 'stuck': Its script stops/);
+  t.match(stderr, /The scenario 'harmless': The outcome says that it violates 'Log Matching'/);
   t.end();
 });
 
