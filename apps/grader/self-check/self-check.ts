@@ -6,6 +6,7 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { generateOwnBlank } from '../../generate/exercises/own-blank.ts';
+import { rehearseChapter } from '../../own-chapter/rehearse.ts';
 import type { GradingOptions } from '../grade.ts';
 import { gradeSubmission } from '../grade.ts';
 import { buildSubmittedFromText } from '../intake/imports.ts';
@@ -18,6 +19,13 @@ const formatList = (lines: readonly string[]) => lines.map((line) => `  ${line}`
 export function assertChapterIsSound(chapter: Assignment, seed: number): void {
   if (!chapter.own) return;
   const { base } = chapter.own;
+
+  // A script that throws is reported with its place. The outcomes wait for the full list below.
+  const scenarios = chapter.scenarios.map((each) => ({
+    ...each,
+    outcome: { says: '', nodes: {} },
+  }));
+  rehearseChapter({ ...chapter, scenarios });
 
   const faults = listSolutionFaults(chapter, seed);
   if (faults.length > 0) {

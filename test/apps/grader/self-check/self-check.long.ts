@@ -74,6 +74,19 @@ test('a missed goal, a lost attack, and wrong scenarios are listed together', (t
   t.end();
 });
 
+test('a check that throws is reported with its place, although it would cost no points', (t) => {
+  const property = `everyStep({ name: 'Odd', paper: 'P', says: 'S.', breaks: ({ state }) => state.no.field })`;
+
+  const { status, stderr } = checkCopy(
+    witness,
+    `checks: [{ property: ${property}, stake: 'difference', harm: 'H.' }],`,
+  );
+
+  t.equal(status, 2);
+  t.match(stderr, /chapter\.ts:\d+: The check 'Odd' throws/);
+  t.end();
+});
+
 test('a rule that can do nothing, or stay as in the base, is named', (t) => {
   const { status, stderr } = checkCopy(witness, 'goals: [], attacks: [], checks: [],');
 
