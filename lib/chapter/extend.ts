@@ -11,7 +11,7 @@ import type { Trial } from '../trials/trial.ts';
 import type { Assignment } from './assignment.ts';
 import type { Attack } from './attack.ts';
 import type { GradedRun } from './graded-run.ts';
-import { findOwnGoal } from './graded-run.ts';
+import { findOwnGoal, goalRun } from './graded-run.ts';
 import type { OwnChapterInfo } from './own-chapter.ts';
 import type { Rubric } from './rubric.ts';
 import { rubricOf } from './rubric.ts';
@@ -49,8 +49,8 @@ export interface ChapterDefinition<State extends NodeState = NodeState> {
   /** Scripted runs that show the idea. The grader replays them, too. */
   readonly scenarios: readonly OwnScenario<NoInfer<State>>[];
   /**
-   * What a cluster must get done. Each goal is a test, and the points for safety require these
-   * goals. One with the name of an inherited goal replaces that goal.
+   * What a cluster must get done. Each goal is a test, and the points for safety require the first
+   * one. A goal with the name of an inherited goal replaces that goal.
    */
   readonly goals?: readonly OwnGoal<NoInfer<State>>[];
   /** Scripts that each test one of the students' rules. Each attack is a test. */
@@ -136,8 +136,8 @@ function extendRubric(base: Rubric, definition: ChapterDefinition): Rubric {
     requirements: base.requirements,
     runs: base.runs.flatMap(inheritRun),
   };
-  return rubricOf([inherited, { checks }], {
-    idea: goals.length > 0 ? goals : base.idea.filter(isKept),
+  return rubricOf([{ runs: goals.map(goalRun) }, inherited, { checks }], {
+    idea: goals.length > 0 ? goals.slice(0, 1) : base.idea.filter(isKept),
     ...(base.tolerates && { tolerates: base.tolerates }),
   });
 }

@@ -70,6 +70,18 @@ test("without a goal of its own, a chapter's first goal is that of its base", (t
   t.end();
 });
 
+test('of two own goals, both are tests, and only the first is required for safety', (t) => {
+  const { rubric } = loadEdited(
+    t,
+    'goals: [',
+    "goals: [{ name: 'idles', title: 'Idles', paper: '§5.2', says: 'Time passes.', runs: 1, nodes: () => nodes, play() {} },",
+  );
+
+  t.deepEqual(namesOf(rubric.idea), ['idles']);
+  t.deepEqual(namesOf(rubric.goals), ['idles', 'two-and-a-witness', ...namesOf(base.rubric.goals)]);
+  t.end();
+});
+
 test('a goal with an inherited name replaces that goal, also in the runs that count toward it', (t) => {
   const { rubric } = loadEdited(t, 'two-and-a-witness', 'steady-leader');
 
