@@ -3,8 +3,10 @@
 // todos) must load and earn nothing. Each function throws a UsageError that lists what is wrong.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
 import { generateOwnBlank } from '../../generate/exercises/own-blank.ts';
 import { rehearseChapter } from '../../own-chapter/rehearse.ts';
 import type { GradingOptions } from '../grade.ts';
@@ -18,8 +20,17 @@ const formatList = (lines: readonly string[]) => lines.map((line) => `  ${line}`
 /** Does nothing for a chapter of the book, which our own tests check. */
 export function assertChapterIsSound(chapter: Assignment, seed: number): void {
   if (!chapter.own) return;
-  const { base } = chapter.own;
 
+  const progress = new ProgressLine();
+  progress.show(`Checking the chapter ${chapter.name}…`);
+  try {
+    assertTestsFitSolution(chapter, chapter.own.base, seed);
+  } finally {
+    progress.clear();
+  }
+}
+
+function assertTestsFitSolution(chapter: Assignment, base: Chapter, seed: number): void {
   // A script that throws is reported with its place. The outcomes wait for the full list below.
   const scenarios = chapter.scenarios.map((each) => ({
     ...each,

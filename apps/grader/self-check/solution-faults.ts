@@ -7,6 +7,7 @@ import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { listChapterProperties, recordScenario } from '../../../lib/chapter/scenario.ts';
 import { describeViolationFacts } from '../../../lib/checks/property.ts';
+import { isAboutSafety } from '../../../lib/checks/stakes.ts';
 import { playAttack } from '../../../lib/grader/judge/attacks.ts';
 import { computeVerdict } from '../../../lib/grader/judge/judge.ts';
 import type { BrokenCheck, Failure, Verdict } from '../../../lib/grader/judge/verdict.ts';
@@ -36,8 +37,10 @@ function listRubricFaults(chapter: Assignment, seed: number): string[] {
   return [...faults, ...listRubricFaults({ ...chapter, rubric: { ...rubric, checks } }, seed)];
 }
 
-const describeBrokenCheck = ({ check, violation }: BrokenCheck): string =>
-  `The check '${check.property.name}': ${describeViolationFacts(violation)}`;
+function describeBrokenCheck({ check, violation }: BrokenCheck): string {
+  const fault = `The check '${check.property.name}': ${describeViolationFacts(violation)}`;
+  return isAboutSafety(check) ? `${fault} This is a check of safety.` : fault;
+}
 
 const describeFailedRun = (failure: Failure): string =>
   failure.kind === 'miss' ? failure.problem : failure.harm;

@@ -48,6 +48,8 @@ test('every check that the solution breaks is listed, by the name that `without`
     'Log Matching',
     'Only entries that match the leader count',
   ]);
+  t.match(stderr, /'Log Matching':.* This is a check of safety\./);
+  t.doesNotMatch(stderr, /starts an election':.* This is a check of safety\./);
   t.end();
 });
 
