@@ -67,13 +67,15 @@ function recordTraceFile(chapter: Chapter, scenario: Scenario) {
 
 function formatReadme(chapter: Chapter): string {
   const number = parseChapterNumber(chapter.name);
-  const baseNumber = parseChapterNumber(ownInfoOf(chapter).base.name);
+  const { base } = ownInfoOf(chapter);
+  const baseNumber = parseChapterNumber(base.name);
   const blankCopy = posix.basename(chapterRulesFile(chapter.name));
 
   return `# Chapter ${number}: ${chapter.title}
 
 This exercise is a variant of Raft that builds on chapter ${baseNumber} of the Raft notebook.
 Open \`${exerciseFile(chapter)}\`, and replace each \`todo\` with your code. The end of that file lists what a rule can use.
+Your rules run among those of chapter ${baseNumber}, which \`node_modules/raft-notebook/traces/${base.name}/protocol.md\` lists in order.
 
 | command | what it does |
 |---|---|
