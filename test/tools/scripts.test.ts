@@ -8,7 +8,10 @@ import { tiers } from '../../tools/test-files.ts';
 import { triedElsewhere, tries } from './scripts.ts';
 
 test('every file with tests has a tier in its name', (t) => {
-  const files = listProjectFilesIn('test').filter((file) => file.endsWith('.ts'));
+  // A course.ts is an instructor's suite, which the grader runs.
+  const files = listProjectFilesIn('test').filter(
+    (file) => file.endsWith('.ts') && !file.endsWith('/course.ts'),
+  );
   const startOfTest = /^(test|longTest|visit)\(/m;
 
   const withTests = files.filter((file) => startOfTest.test(readPackageFile(file)));

@@ -59,7 +59,8 @@ export async function assertSomeProgramStarts(
 
     const reason = await findStartFailure(program).finally(submission.close);
     if (reason === undefined) return;
-    firstFailure ??= `${sanitizeLine(submission.title)} fails with: ${sanitizeLine(reason, 500)}`;
+    const name = submission.title === '.' ? 'The current folder' : sanitizeLine(submission.title);
+    firstFailure ??= `${name} fails with: ${sanitizeLine(reason, 500)}`;
   }
   if (firstFailure === undefined) return;
 

@@ -104,7 +104,7 @@ export function findDeparture(actual: Trace, lesson: Trace): TurningPoint | unde
       if (differences.length > 0) {
         return {
           step,
-          title: 'Here your rules first differ from ours',
+          title: 'Here the run first differs from the original',
           says: differences.join(' '),
         };
       }

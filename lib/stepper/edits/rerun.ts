@@ -109,7 +109,9 @@ export function rerunLesson(
     `Your node took ${run.steps} of the ${lesson.steps.length} steps of this scenario.`,
   ];
   if (departure && departure !== thrown) {
-    sentences.push(`It first differs from ours ${formatWhen(departure)}: ${departure.says}`);
+    sentences.push(
+      `It first differs from the original ${formatWhen(departure)}: ${departure.says}`,
+    );
   }
   if (thrown) sentences.push(`It throws at step ${thrown.step}: ${thrown.says}`);
   const departsWithoutError = departure !== undefined && !thrown;

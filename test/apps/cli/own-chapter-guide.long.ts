@@ -62,6 +62,7 @@ test('the guide leads from an empty folder to a gradebook', (t) => {
 
   const tested = followSection(course, 'Add hidden tests');
   t.equal(tested.status, 0, tested.stderr);
+  t.match(tested.stdout, /# Tested the chapter's solution, not a submission/);
 
   const handedOut = followSection(course, 'Hand out');
   t.equal(handedOut.status, 0, handedOut.stderr);

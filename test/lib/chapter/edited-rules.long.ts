@@ -86,8 +86,8 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   save(exerciseFile, withoutVote(solution));
   const harmful = runCommand(command).stdout.replace(/\s+/g, ' ');
 
-  // "Your rules change runs 1 to 8. … It first differs from ours at step 3: C has votedFor none
-  // instead of A. It breaks … “Election Safety”"
+  // "Your rules change runs 1 to 8. … It first differs from the original at step 3: C has
+  // votedFor none instead of A. It breaks … “Election Safety”"
   t.match(
     harmful,
     /^Your rules change runs 1 to \d\. .*at step 3: C has votedFor none instead of A\. It breaks .{0,200}“Election Safety”/,

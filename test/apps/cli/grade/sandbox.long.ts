@@ -225,6 +225,17 @@ test('if `--exec` works for nobody in the sandbox, no grade is written', options
     [gradeClass(home, ['--exec', 'start-raft'], env), /`start-raft` is not available/],
     [gradeClass(home, usesHiddenFile), /no submission starts.* ada fails with: .*start\.sh/],
     [grade(home, [...one, ...usesHiddenFile]), /no submission starts/],
+    [
+      grade(join(home, 'class/bo'), [
+        '.',
+        '--chapter',
+        'elect',
+        '--course',
+        '../../course',
+        ...usesHiddenFile,
+      ]),
+      /need\. The current folder fails with: /,
+    ],
   ];
 
   for (const [{ status, stderr }, reason] of refusals) {

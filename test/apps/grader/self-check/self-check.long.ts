@@ -2,8 +2,11 @@
 // witness, on the example in a new course, and on copies of those with a mistake.
 
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import test from 'tape';
+import { loadCourse } from '../../../../apps/grader/course/course.ts';
+import { Workers } from '../../../../apps/grader/jobs/workers.ts';
+import { assertBlankEarnsNothing } from '../../../../apps/grader/self-check/self-check.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
@@ -16,8 +19,8 @@ const course = createFolderWith({});
 runCliIn(course, ['init', '.', '--course']);
 const example = join(course, '20-commit-notice');
 
-/** Checks a copy of a chapter, in whose definition `overrides` replaces some fields. */
-function checkCopy(original: string, overrides = '', editSolution = (text: string) => text) {
+/** Copies a chapter, in whose definition `overrides` replaces some fields. Returns the copy's path. */
+function copyChapter(original: string, overrides = '', editSolution = (text: string) => text) {
   const folder = createFolderWith({});
   const name = basename(original);
   cpSync(original, join(folder, name), { recursive: true });
@@ -27,7 +30,13 @@ function checkCopy(original: string, overrides = '', editSolution = (text: strin
   const solution = join(folder, name, `${name.slice('21-'.length)}.ts`);
   writeFileSync(solution, editSolution(readFileSync(solution, 'utf8')));
 
-  return runCliIn(folder, ['grade', '--solution', '--chapter', `./${name}`, '--seed', '1']);
+  return join(folder, name);
+}
+
+function checkCopy(...edits) {
+  const copy = copyChapter(...edits);
+  const args = ['grade', '--solution', '--chapter', `./${basename(copy)}`, '--seed', '1'];
+  return runCliIn(dirname(copy), args);
 }
 
 test('the witness and the example pass', (t) => {
@@ -129,6 +138,26 @@ test('a chapter whose blank does not load in the sandbox is refused', (t) => {
   t.equal(status, 2);
   t.match(stderr, /The blank exercise of 20-commit-notice does not load/);
   t.end();
+});
+
+test('a blank that earns points is refused, with the tests that it passes', async (t) => {
+  // Nobody sends a notice, so no run reaches the todo. The command would already refuse this
+  // chapter because its assigned rule can do nothing.
+  const chapter = loadOwnChapter(
+    copyChapter(
+      example,
+      `given: ['announce-commit'], hints: { 'learn-from-notice': ['A?', 'B.', 'C.'] }, goals: [], attacks: [],
+      scenarios: [{ name: 'idle', title: 'T', about: 'A.', nodes, script() {}, outcome: { says: 'S.', nodes: {} } }],`,
+      (text) => text.replace('me.commitIndex > me.announcedIndex', 'false'),
+    ),
+  );
+  const workers = new Workers();
+  t.teardown(() => workers.stop());
+  const grading = { course: await loadCourse(undefined, [chapter]), workers, seed: 1 };
+
+  const refusal = await assertBlankEarnsNothing(chapter, grading).catch((error) => error.message);
+
+  t.match(refusal, /passes these tests, so a student would get points for no work:\n[^]*safety/i);
 });
 
 test('the example keeps every check of its base, and its rules fire in most inherited runs', (t) => {
