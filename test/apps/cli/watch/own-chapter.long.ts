@@ -149,6 +149,17 @@ test("a handout's attack plays the node's own `step`, and not just the rules tha
   t.end();
 });
 
+test("hiding the rules and adding a field does not excuse a loss in the instructor's grading", (t) => {
+  const { node } = witness.answer(mayStand('true'));
+  const init = (...args) => ({ ...node.init(...args), extra: 0 });
+
+  const outcomes = judgeAttacks(witness.withSolution, { init, step: node.step });
+
+  t.equal(outcomes[0]?.status, 'lost');
+  t.equal(outcomes.length, witness.withSolution.attacks.length);
+  t.end();
+});
+
 test('`watch` in a fresh handout asks for the first rule, and calls its points an estimate', (t) => {
   writeFileSync(witness.exercise, witness.blank);
 
