@@ -1,7 +1,7 @@
 // `grade --solution --chapter PATH` checks an instructor's own chapter. These tests run it on the
 // witness, on the example in a new course, and on copies of those with a mistake.
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import test from 'tape';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
@@ -143,14 +143,14 @@ test('a chapter whose blank does not load in the sandbox is refused', (t) => {
 test('a blank that earns points is refused, with the tests that it passes', async (t) => {
   // Nobody sends a notice, so no run reaches the todo. The command would already refuse this
   // chapter because its assigned rule can do nothing.
-  const chapter = loadOwnChapter(
-    copyChapter(
-      example,
-      `given: ['announce-commit'], hints: { 'learn-from-notice': ['A?', 'B.', 'C.'] }, goals: [], attacks: [],
+  const copy = copyChapter(
+    example,
+    `given: ['announce-commit'], hints: { 'learn-from-notice': ['A?', 'B.', 'C.'] }, goals: [], attacks: [],
       scenarios: [{ name: 'idle', title: 'T', about: 'A.', nodes, script() {}, outcome: { says: 'S.', nodes: {} } }],`,
-      (text) => text.replace('me.commitIndex > me.announcedIndex', 'false'),
-    ),
+    (text) => text.replace('me.commitIndex > me.announcedIndex', 'false'),
   );
+  rmSync(join(copy, 'course.ts'));
+  const chapter = loadOwnChapter(copy);
   const workers = new Workers();
   t.teardown(() => workers.stop());
   const grading = { course: await loadCourse(undefined, [chapter]), workers, seed: 1 };
