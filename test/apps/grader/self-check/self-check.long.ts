@@ -157,7 +157,7 @@ test('a blank that earns points is refused, with the tests that it passes', asyn
 
   const refusal = await assertBlankEarnsNothing(chapter, grading).catch((error) => error.message);
 
-  t.match(refusal, /passes these tests, so a student would get points for no work:\n[^]*safety/i);
+  t.match(refusal, /passes these tests, so a student would get points for no work:\n[^]*Is safe/);
 });
 
 test('the example keeps every check of its base, and its rules fire in most inherited runs', (t) => {
