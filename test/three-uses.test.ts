@@ -48,8 +48,8 @@ test('`run --out` writes a walkthrough of a recorded run, and all of its picture
 
   t.equal(status, 0);
   const page = readFileSync(join(cwd, 'report/figure-8.md'), 'utf8');
-  // "## E overwrites x=2, and commits x=3"
-  t.match(page, /^## .*E overwrites x=2, and commits x=3/m);
+  // "## E overwrites x=2, and applies x=3"
+  t.match(page, /^## .*E overwrites x=2, and applies x=3/m);
 
   // In Markdown, a picture is `![description](path.svg)`.
   const pictures = [...page.matchAll(/\]\(([^)]+\.svg)\)/g)].map(([, path]) => path);

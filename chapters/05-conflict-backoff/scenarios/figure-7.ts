@@ -128,7 +128,7 @@ export const figure7: Scenario = {
     run.deliver('AppendEntries', 'L', 'F');
     run.mainPoint(
       'F deletes eight entries',
-      "A second rejection made L skip term 2 as well, back to index 4. Before that, the logs match. So F truncates its log there, and starts to copy L's.",
+      "A second rejection made L skip term 2 as well, so it sends from index 4. Before that index, the logs match. So F truncates its log there, and starts to copy L's.",
     );
     run.settle('L', 'F');
     takeCommand(run);

@@ -44,7 +44,7 @@ export const figure8: Scenario = {
     stake:
       'An entry is on three of five nodes, and a leader takes it for committed and applies it. The entry is lost anyway. This is Figure 8 of the Raft paper, played by nodes that lack one rule of real Raft: their leaders commit whatever a majority has stored, even from an earlier term.',
     teaches:
-      "Three copies didn't protect x=2, because voters look at the term of the last entry, and a copied entry keeps its old term. Had A first put an entry of term 4 on a majority, E could not have won. So a Raft leader counts copies only for entries of its own term, and older ones are committed along with those (§5.4.2). Chapter 6 adds that rule. By Raft's definition, x=2 was never committed, but our checks take A at its word, and so report that Leader Completeness is broken. The harm is real: A and E have applied different commands at index 2, which breaks State Machine Safety.",
+      "Three copies didn't protect x=2, because voters look at the term of the last entry, and a copied entry keeps its old term. Had A first put an entry of term 4 on a majority, E could not have won. So a Raft leader counts copies only for entries of its own term, and older ones are committed along with those (§5.4.2). Chapter 6 adds that rule. The steps say that A commits x=2, because A raises its commitIndex. By Raft's definition, x=2 was never committed, but our checks take A at its word, and so report that Leader Completeness is broken. The harm is real: A and E have applied different commands at index 2, which breaks State Machine Safety.",
   },
   challenge: 'figure-8',
   ...startAfter(conflictBackoff, Object.keys(afterTerm3), electA, afterTerm3),
@@ -67,12 +67,12 @@ export const figure8: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.ask(
       "C stores x=2, too, and tells A. The entry is from term 2. With chapter 5's rules, does A commit it?",
-      'A commits it and applies it, because a majority stores it. But the entry can still be lost.',
+      'A takes it for committed, and applies it, because a majority stores it. But the entry can still be lost.',
       yes,
     );
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.turningPoint(
-      'A copies x=2 to C, and commits it',
+      'A copies x=2 to C, and takes it for committed',
       'Now three of five nodes have x=2, so A applies it. That is the mistake: a real Raft leader counts copies only for entries of its own term.',
       { arrived: ['A>C', 'C>A'] },
     );
@@ -88,7 +88,7 @@ export const figure8: Scenario = {
       { arrived: ['B>E', 'C>E'], inFlight: ['D>E'] },
     );
     run.deliver('RequestVoteReply', 'D', 'E');
-    run.note('E leads term 5 without the entry that A has committed.');
+    run.note('E leads term 5 without the entry that A has applied.');
     run.deliver('AppendEntries', 'E', 'A');
     run.prologue(() => {
       run.note('E overwrites it on A and B.', { B: { log: [first, third] } });
@@ -97,12 +97,12 @@ export const figure8: Scenario = {
       run.deliver('AppendEntries', 'E', 'B');
     });
     run.note(
-      'E commits x=3 at index 2 and applies it. A has applied x=2 there, so this breaks State Machine Safety, too.',
+      'E applies x=3 at index 2. A has applied x=2 there, so this breaks State Machine Safety, too.',
     );
     run.deliver('AppendEntriesReply', 'B', 'E');
     run.mainPoint(
-      'E overwrites x=2, and commits x=3',
-      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. E repeats A's mistake: it commits x=3, which is from an earlier term, too. Two nodes have now applied different commands at index 2, which breaks State Machine Safety.",
+      'E overwrites x=2, and applies x=3',
+      "The leader's log wins, so A and B have replaced x=2. But A has already applied it. E repeats A's mistake: it takes x=3 for committed, although that is from an earlier term, too. Two nodes have now applied different commands at index 2, which breaks State Machine Safety.",
       { arrived: ['AppendEntries E>A', 'E>B'] },
     );
     run.note('Next, E repairs the logs of C and D.');

@@ -30,7 +30,7 @@ visit(
         link: 'chapters/13-database/index.html#reads&passage=Aleasewouldsave',
         target: '.found-passage',
       },
-      { link: `${lesson}#run=figure-8&step=3`, target: '.live[aria-label^="Figure 8"]' },
+      { link: `${lesson}#run=figure-7&step=3`, target: '.live[aria-label^="Figure 7"]' },
     ];
 
     for (const { link, target } of cases) {
