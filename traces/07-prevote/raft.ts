@@ -398,8 +398,8 @@ function advanceCommitIndex(me: State): void {
   const stored = [me.log.lastIndex, ...me.peers.map((peer) => me.matchIndex[peer] ?? 0)];
   const index = stored.sort((a, b) => b - a)[majority(me) - 1] ?? 0;
 
-  // Copies of an older entry prove nothing (§5.4.2, Figure 8). Say that A leads term 4, and has
-  // copied an entry from term 2 to a majority. E, whose log ends in term 3, can still get their
+  // A majority doesn't make an older entry safe (§5.4.2, Figure 8). Say that A leads term 4, and
+  // has copied an entry from term 2 to a majority. E, whose log ends in term 3, can still get their
   // votes and overwrite it. Once a majority has an entry from term 4, E can no longer win.
   if (me.log.termAt(index) !== me.currentTerm) return;
   me.commitIndex = Math.max(me.commitIndex, index);
