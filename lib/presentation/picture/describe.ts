@@ -5,11 +5,14 @@ import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf } from '../moment/step-summary.ts';
+import { formatMessageAsNoun } from '../narrator/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { list, formatValue } from '../../trace/format-values.ts';
 import { selectShownExchanges, formatClientRequest, formatClientAnswer } from './clients.ts';
 import type { NodeLogRow } from './log-contents.ts';
 import { buildNodeLogRows } from './log-contents.ts';
+import type { MessageGroup } from './message-groups.ts';
+import { listStillMessageGroups } from './message-groups.ts';
 import { listSessionNotes } from './notes.ts';
 import { selectShownOverlap, describeMajorityOverlap } from './overlap.ts';
 import type { Scene } from './scene.ts';
@@ -22,7 +25,11 @@ const maxStoreLetters = 40;
 export function describePicture(scene: Scene): string {
   const { world } = scene.moment;
   const nodes = world.nodes.map((node) => `${describeNodeInPicture(world, node)}.`);
-  return [...nodes, describeSceneDetails(scene)].join(' ').trim();
+  // A file is a quiet picture: it leaves out the messages in flight that have no label.
+  const messages = listDrawnMessages({ ...scene, isQuiet: true }).filter(
+    ({ label, deliveryStatus }) => label || deliveryStatus !== 'flying',
+  );
+  return [...nodes, describeSceneDetails(scene, messages)].join(' ').trim();
 }
 
 /** Returns, for example, `B, follower in term 2, voted for A`. */
@@ -44,12 +51,18 @@ export function describeNodeInPicture(world: World, node: NodeId): string {
   return phrases.join(', ');
 }
 
-/** Describes all but the nodes and the messages, which a web page describes one by one. */
-export function describeSceneDetails(scene: Scene): string {
+/**
+ * Describes all but the nodes. A web page has a button for each node and each message in flight, so
+ * by default, `messages` are the others: those that have arrived or were lost.
+ */
+export function describeSceneDetails(
+  scene: Scene,
+  messages = listDrawnMessages(scene).filter(({ id }) => id === undefined),
+): string {
   const { moment, features } = scene;
   const sentences: string[] = [];
   if (moment.contradiction) sentences.push(`${moment.contradiction.title}.`);
-  sentences.push(...describeNetwork(moment.world));
+  sentences.push(...describeNetwork(moment.world), ...describeMessages(messages));
 
   for (const [node, { type }] of Object.entries(moment.diskFaults)) {
     const fault = type === 'stalls' ? type : `was ${type}`;
@@ -71,14 +84,54 @@ export function describeSceneDetails(scene: Scene): string {
 
 function describeNetwork(world: World): string[] {
   const { nodes, cut } = world;
-  const sides = islandsOf(world).map((side) => side.join(' '));
+  const islands = islandsOf(world);
+  const sides = islands.map((side) => side.join(' '));
   const partition = sides.length > 1 ? [`The network is split into ${list(sides)}.`] : [];
+
+  // The partition implies the cuts between its sides, but not those within a side.
+  const cutLinks = islands.flatMap((side) =>
+    side.flatMap((one, position) =>
+      side
+        .slice(position + 1)
+        .filter((other) => cut.has(linkKey(one, other)) && cut.has(linkKey(other, one)))
+        .map((other) => `The link between ${one} and ${other} is cut.`),
+    ),
+  );
   const oneWayLinks = nodes.flatMap((from) =>
     nodes
       .filter((to) => cut.has(linkKey(to, from)) && !cut.has(linkKey(from, to)))
       .map((to) => `Messages get from ${from} to ${to}, but not back.`),
   );
-  return [...partition, ...oneWayLinks];
+  return [...partition, ...cutLinks, ...oneWayLinks];
+}
+
+/** A moving message is gone before a screen reader could say it. */
+const listDrawnMessages = (scene: Scene): MessageGroup[] =>
+  scene.onlyLogs || scene.progressOf ? [] : listStillMessageGroups(scene);
+
+/** Like messages of a sender share a sentence: `From A to B and C, in flight: vote for me.` */
+function describeMessages(groups: readonly MessageGroup[]): string[] {
+  const sentences = groups.map((group) => {
+    const says = formatMessageWithStatus(group);
+    const receivers = groups
+      .filter((other) => other.shown.from === group.shown.from)
+      .filter((other) => formatMessageWithStatus(other) === says)
+      .map(({ shown }) => shown.to);
+    const period = says.endsWith('?') ? '' : '.';
+    return `From ${group.shown.from} to ${list([...new Set(receivers)].sort())}, ${says}${period}`;
+  });
+  return [...new Set(sentences)];
+}
+
+/** Returns, for example, `arrived: x=1`. */
+function formatMessageWithStatus(group: MessageGroup): string {
+  const { deliveryStatus, shown, label, longLabel } = group;
+  // The picture may have only a cross for a lost message.
+  if (deliveryStatus === 'lost') return `lost: ${formatMessageAsNoun(shown)}`;
+
+  // Every other label already says what has become of its message.
+  const fullLabel = longLabel ?? label;
+  return deliveryStatus === 'flying' ? `in flight: ${fullLabel}` : fullLabel;
 }
 
 function describeClients(scene: Scene): string[] {
