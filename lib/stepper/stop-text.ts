@@ -56,8 +56,9 @@ export function chapterHeading({ name, title }: Chapter): string {
 export const isWithoutRules = ({ exercise, recorded }: LoadedRun): boolean =>
   exercise !== undefined && !exercise.student && recorded.steps.every(({ fired }) => !fired);
 
+/** A handout's recorded runs name no rules either, but they are the instructor's. */
 export const runHeading = (run: LoadedRun): string =>
-  isWithoutRules(run) ? 'Your node' : chapterHeading(run.chapter);
+  isWithoutRules(run) && !run.chapter.own ? 'Your node' : chapterHeading(run.chapter);
 
 export const turningPointLines = ({ title, says }: TurningPoint, width: number): string[] => [
   ...wrapBesideLabel('★ ', applyStyle('accent', title), width),

@@ -84,6 +84,7 @@ Your rules run among those of chapter ${baseNumber}, which \`node_modules/raft-n
 | \`npx raft-notebook watch ${number}\` | checks your exercise each time you save it |
 | \`npx raft-notebook hint ${number}\` | lists the rules that are left to write, and gives hints |
 | \`npx raft-notebook run ${number} --exercise\` | steps through the same runs with your node |
+| \`npx raft-notebook grade --chapter chapters/${chapter.name}\` | grades your exercise in the sandbox, as your instructor will |
 | \`npx raft-notebook notebook ${baseNumber}\` | serves the lessons for a browser, and prints the address of chapter ${baseNumber} |
 
 Submit \`exercise.ts\` as is, or submit this folder without \`node_modules\`. Your instructor may grade it with more tests than \`watch\` has.

@@ -96,6 +96,7 @@ test('in a handout, `run` finds the chapter by number or name, and shows the rec
     t.match(stdout, /W appends -/, name);
     t.doesNotMatch(stdout, /is not a witness/);
   }
+  t.match(runCliIn(project, ['run', '21', '--step', '1']).stdout, /Chapter 21: A witness/);
   const withExercise = runCliIn(project, ['run', '21', '--exercise']).stdout;
   t.match(withExercise, /W appends x=1/);
   t.match(withExercise, /first differs from the original/);
