@@ -36,7 +36,7 @@ export interface RunOptions extends ClusterOptions {
  * The property that a run reports as violated when a node throws, or does something that its
  * contract rules out, such as sending to a node that does not exist.
  */
-export const nodeError = 'A node never throws';
+export const nodeError = 'A node finishes every step';
 
 /** Says that a turning point is about an earlier step or certain messages, not the last step. */
 type Subject = Pick<TurningPoint, 'stepsAgo' | 'arrived' | 'lost' | 'inFlight'>;
@@ -373,7 +373,7 @@ export class Run {
         property: nodeError,
         paper: 'the contract of a node',
         earlier: { step: this.steps, says: `${node} handles ${event?.type ?? 'its restart'}` },
-        later: { step: this.steps, says: `it throws: ${error}` },
+        later: { step: this.steps, says: `it fails: ${error}` },
       };
     }
 

@@ -21,10 +21,13 @@ export interface ShownHint {
  * failure.
  */
 export function chooseHints(
-  { rules = [], hints: attackHints, answer = [] }: Pick<Problem, 'rules' | 'hints' | 'answer'>,
+  problem: Pick<Problem, 'rules' | 'hints' | 'answer' | 'isStopped'>,
   { hints: hintsByRule = {} }: Partial<Pick<Chapter, 'hints'>> = {},
   { isTask = false } = {},
 ): ShownHint[] {
+  const { rules = [], hints: attackHints, answer = [], isStopped } = problem;
+  if (isStopped) return [];
+
   const topics: { rule: string; hints: Hint }[] = [];
   for (const rule of rules) {
     const ruleHints = Object.hasOwn(hintsByRule, rule) ? hintsByRule[rule] : undefined;

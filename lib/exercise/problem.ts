@@ -54,6 +54,8 @@ export interface Problem {
   readonly facts: readonly string[];
   /** The rule at fault, or two if it may be either. */
   readonly rules?: readonly string[];
+  /** Set if a step was stopped at a limit, as in an endless loop. No hint about Raft helps then. */
+  readonly isStopped?: true;
   /** An attack's hints, which replace those of the rule. */
   readonly hints?: Hint;
   /**

@@ -53,20 +53,29 @@ export const formatOverLimit = (limit: number, unit: string): string =>
 /** Running out of memory is slow, so a node gets no more requests after this many such steps. */
 export const maxStepsOutOfMemory = 5;
 
-/** The node was stopped at a limit of time, memory, or size. */
+/**
+ * The node was stopped at a limit of time, memory, or size. The error names no line: a budget can
+ * run out in correct code, and QuickJS reports a loop's jump at the line before the loop.
+ */
 export class LimitError extends Error {
   /** Whether the node has used up what all its steps together may use, and answers no more. */
   readonly isFinal: boolean;
   /** Whether the clock stopped the node, and not a count, so that a faster machine might not. */
   readonly wasTooSlow: boolean;
-  /** The stack frames in the submission's files, the innermost first. Empty if unknown. */
-  locations: readonly SourceLocation[] = [];
+  /** Whether a call was stopped before it returned, as happens to an endless loop. */
+  readonly mayBeLoop: boolean;
 
-  constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
+  constructor(message: string, { isFinal = false, wasTooSlow = false, mayBeLoop = false } = {}) {
     super(message);
     this.isFinal = isFinal;
     // A final error ends a test, and the test library, tape, would print the sandbox's frames.
     if (isFinal) this.stack = `The node has exceeded its limits: ${message}`;
     this.wasTooSlow = wasTooSlow;
+    this.mayBeLoop = mayBeLoop;
   }
+}
+
+export function describeStoppedStep({ message, mayBeLoop }: LimitError): string {
+  const sentence = `The grader stops a step because ${message}.`;
+  return mayBeLoop ? `${sentence} Is there an endless loop?` : sentence;
 }

@@ -79,8 +79,8 @@ export class ValidatingNode implements RaftNode {
   gap: string | undefined;
   /** The latest limit of time, memory, or size that the node exceeded. */
   limit: LimitError | undefined;
-  /** The message of every LimitError so far, because a run keeps only an error's message. */
-  readonly limitMessages = new Set<string>();
+  /** Every LimitError so far by its message, because a run keeps only an error's message. */
+  readonly limitsByMessage = new Map<string, LimitError>();
 
   private readonly node: RaftNode;
   private readonly chapter: Chapter;
@@ -202,7 +202,7 @@ export class ValidatingNode implements RaftNode {
         // A node rethrows cached errors, which must not replace a final limit: the limit that
         // stopped the node for good.
         if (!this.limit?.isFinal) this.limit = error;
-        this.limitMessages.add(error.message);
+        this.limitsByMessage.set(error.message, error);
       }
       throw error;
     }

@@ -11,6 +11,7 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { listViolationFacts } from '../../checks/property.ts';
+import { nodeError } from '../../cluster/run.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
@@ -65,7 +66,7 @@ interface Context {
 }
 
 /** The part of an explanation that depends on which of the four cases applies. */
-type Wording = Pick<Explanation, 'headline' | 'liveHeadline' | 'notes'>;
+type Wording = Pick<Explanation, 'headline' | 'liveHeadline' | 'notes' | 'isStopped'>;
 
 /**
  * `stack` has the locations in the submission at which the node throws, the innermost first. If
@@ -255,11 +256,7 @@ function describeThrow(
 
   const notes = [
     ...makeNotes({ kind: 'symptom', priority: 'required' }, symptomAtStep),
-    ...makeNotes(
-      { kind: 'remark', priority: 'required' },
-      describeThrowSite(failure, stack),
-      input,
-    ),
+    ...makeNotes({ kind: 'remark', priority: 'required' }, describeThrowSite(stack), input),
     ...makeSpoilerNotes({ kind: 'requirement', priority: 'required' }, ...violated),
     ...(cause ? describeCause(cause, source) : []),
     // A blamed rule has its own summary, from `summarizeCause`.
@@ -267,7 +264,7 @@ function describeThrow(
       ? []
       : makeNotes({ kind: 'summary', priority: 'notInFullText' }, symptom, input)),
   ];
-  return { headline: failure.harm, notes };
+  return { headline: failure.harm, notes, ...(failure.kind === 'limit' && { isStopped: true }) };
 }
 
 /** Case 2. Says what the node did, which requirement that violates, the rule, and then the harm. */
@@ -408,9 +405,10 @@ function describeEnding(failure: Failure, harmCommand: string | undefined): RunE
   const { check, violation, plan } = failure;
   if (!check) {
     // No check is violated, so a node has thrown (recorded as a violation), or a goal was missed.
-    const expected = violation ? 'A node never throws.' : plan.goal?.says;
+    const expected = violation ? `${nodeError}.` : plan.goal?.says;
     const lesson = expected === undefined ? '' : `What must hold: ${expected}`;
-    const title = violation ? 'A node throws' : 'The test fails';
+    const failedStep = failure.kind === 'limit' ? 'A step is stopped' : 'A node throws';
+    const title = violation ? failedStep : 'The test fails';
     return { harm: failure.harm, summary: describeHarmAndSymptom(failure), lesson, title };
   }
 

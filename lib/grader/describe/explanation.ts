@@ -8,7 +8,7 @@ import type { Problem } from '../../exercise/problem.ts';
 
 export interface Explanation extends Pick<
   Problem,
-  'code' | 'rules' | 'hints' | 'steps' | 'requirement'
+  'code' | 'rules' | 'hints' | 'steps' | 'requirement' | 'isStopped'
 > {
   /** What is wrong, in a sentence or two. */
   readonly headline: string;

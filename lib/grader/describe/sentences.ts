@@ -86,15 +86,11 @@ export function describeUnchargedFailure(failure: Failure): string {
     : `${harm} The node breaks "${violation.property}" (${violation.paper}).`;
 }
 
-/** Says where a node throws or is stopped, as in "The node throws at raft.ts:9." */
-export function describeThrowSite(
-  { kind }: Failure,
-  stack: readonly SourceLocation[],
-): string | undefined {
+/** Says where a node throws, as in "The node throws at raft.ts:9." */
+export function describeThrowSite(stack: readonly SourceLocation[]): string | undefined {
   const [site, ...outerFrames] = stack;
   if (!site) return undefined;
-  const verb = kind === 'limit' ? 'is stopped' : 'throws';
-  const clause = `The node ${verb} at ${site.file}:${site.line}`;
+  const clause = `The node throws at ${site.file}:${site.line}`;
 
   const caller = outerFrames.find(({ file, line }) => file !== site.file || line !== site.line);
   if (!caller) return `${clause}.`;

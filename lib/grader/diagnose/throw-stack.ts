@@ -1,11 +1,10 @@
-// Finds the source lines at which a student's node throws, or is stopped at one of the sandbox's
-// limits. Keeping track of lines would slow down every step of the grading, so the failing run is
-// played again with a node that does keep track.
+// Finds the source lines at which a student's node throws. Keeping track of lines would slow down
+// every step of the grading, so the failing run is played again with a node that does keep track.
 
 import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { SourceLocation } from '../../student-code/errors.ts';
-import { LimitError, ThrownError } from '../../student-code/errors.ts';
+import { ThrownError } from '../../student-code/errors.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 
@@ -24,15 +23,15 @@ export const hasThrown = ({ missed, departures }: Verdict): boolean =>
  * submission's node, loaded so that its errors have `locations`.
  */
 export function findThrowStack(tracedNode: RaftNode, failure: Failure): readonly SourceLocation[] {
-  if (!mayBeException(failure)) return [];
+  // A step that was stopped at a limit has no line to blame.
+  if (!mayBeException(failure) || failure.kind === 'limit') return [];
 
   let locations: readonly SourceLocation[] = [];
   const recordStack = <T>(call: () => T): T => {
     try {
       return call();
     } catch (error) {
-      locations =
-        error instanceof ThrownError || error instanceof LimitError ? error.locations : [];
+      locations = error instanceof ThrownError ? error.locations : [];
       throw error;
     }
   };

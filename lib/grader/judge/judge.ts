@@ -159,7 +159,7 @@ class Judge {
     const hasThrownTooOften = results.throws >= throwLimits.throwsInAll;
     const maxThrows = hasThrownTooOften ? 1 : this.maxThrowsPerRun();
     const outcome = this.lookahead.play(plan, node, this.assignment.rubric, { checks, maxThrows });
-    results.add(plan, outcome, performance.now() - startMs, node.limitMessages);
+    results.add(plan, outcome, performance.now() - startMs, node.limitsByMessage);
     if (node.broken !== undefined) this.breach ??= buildPlayedSchedule(plan, outcome);
   }
 

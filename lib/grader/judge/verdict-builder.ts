@@ -3,6 +3,8 @@
 // the first exception. run-policies.ts says in which kinds of runs an exception is "charged", which
 // means that it costs points.
 
+import type { LimitError } from '../../student-code/errors.ts';
+import { describeStoppedStep } from '../../student-code/errors.ts';
 import type { Violation } from '../../checks/property.ts';
 import type { Check, Stake } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -32,10 +34,15 @@ export class VerdictBuilder {
   private unread: Check | undefined;
 
   /**
-   * Adds a run's outcome. An error whose message is in `limitMessages` is a limit that the node has
+   * Adds a run's outcome. An error whose message is in `limits` is a limit that the node has
    * hit, and not an exception of its code.
    */
-  add(plan: Plan, outcome: RunOutcome, tookMs: number, limitMessages: ReadonlySet<string>): void {
+  add(
+    plan: Plan,
+    outcome: RunOutcome,
+    tookMs: number,
+    limits: ReadonlyMap<string, LimitError>,
+  ): void {
     const { kind, goal } = plan;
     this.milliseconds.set(goal, (this.milliseconds.get(goal) ?? 0) + tookMs);
     if (outcome.isComplete) this.countComplete(plan);
@@ -56,7 +63,7 @@ export class VerdictBuilder {
     this.unread ??= outcome.unread;
 
     if (!isCharged) return;
-    const failure = findRunFailure(plan, outcome, limitMessages);
+    const failure = findRunFailure(plan, outcome, limits);
     if (!failure) return;
 
     // A run that stops before its end misses its goal.
@@ -150,14 +157,15 @@ const describeBrokenCheck = (
 function findRunFailure(
   plan: Plan,
   outcome: RunOutcome,
-  limitMessages: ReadonlySet<string>,
+  limits: ReadonlyMap<string, LimitError>,
 ): Failure | undefined {
   const { threw, stopped } = outcome;
   if (threw) {
     const { error, violation } = threw;
     const failure = cutAtViolation(violation, plan, outcome);
-    return limitMessages.has(error)
-      ? { ...failure, kind: 'limit', harm: `The grader stops a step because ${error}.` }
+    const limit = limits.get(error);
+    return limit
+      ? { ...failure, kind: 'limit', harm: describeStoppedStep(limit) }
       : { ...failure, kind: 'throw', harm: `A node fails in a step: ${error}` };
   }
 

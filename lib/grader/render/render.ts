@@ -14,7 +14,7 @@ export { renderFindings } from './trace-findings.ts';
  * into `answer`, which the student sees only by asking for a hint.
  */
 export function renderProblem(explanation: Explanation): Problem {
-  const { headline, liveHeadline, code, rules, hints, requirement } = explanation;
+  const { headline, liveHeadline, code, rules, hints, requirement, isStopped } = explanation;
 
   // If a rule is blamed, the facts already say what it does, and its code needs the space. So a
   // suspect step keeps just its first row.
@@ -27,7 +27,7 @@ export function renderProblem(explanation: Explanation): Problem {
     selectNotes(explanation, kind)
       .filter((note) => note.spoils === spoils)
       .map((note) => note.text);
-  const answer = textsOf('summary', { spoils: true });
+  const answer = isStopped ? [] : textsOf('summary', { spoils: true });
   // `stake` notes say why the failure matters, and `story` notes how a scripted test was lost.
   const background = textsOf('stake');
   const story = textsOf('story');
@@ -40,6 +40,7 @@ export function renderProblem(explanation: Explanation): Problem {
     ...(rules && { rules }),
     ...(steps && { steps }),
     ...(hints && { hints }),
+    ...(isStopped && { isStopped }),
     ...(story.length > 0 && { story }),
     ...(answer.length > 0 && { answer }),
     ...(background.length > 0 && { background }),

@@ -258,7 +258,7 @@ export class Sandbox extends JsonNode {
       // The engine throws null if it has no room even for an error.
       const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
       if (isFull || ['out of memory', 'string too long'].includes(error.message)) {
-        throw this.recordLimitReached(error.locations);
+        throw this.recordLimitReached();
       }
       throw new ThrownError(appendLimit(error.message, limits.bytesPerStep), error.locations);
     }
@@ -266,40 +266,6 @@ export class Sandbox extends JsonNode {
 
   private findLocations(stack: string): SourceLocation[] {
     return this.map ? mapBundlePositions(this.map, parseStackPositions(stack)) : [];
-  }
-
-  /**
-   * Finds where the program was interrupted. The program can't catch an interrupt and report its
-   * stack, so we read the stack from outside.
-   */
-  private locateInterrupt(error: QuickJSHandle, call: () => CallResult): SourceLocation[] {
-    const { context, map, exceeded } = this;
-    if (!map || !exceeded) return [];
-
-    const locateThrown = (thrown: QuickJSHandle) =>
-      this.findLocations(context.getString(context.getProp(thrown, 'stack')));
-    const first = locateThrown(error);
-    // The correction below repeats the call. Only the limit on work stops it at a repeatable point,
-    // and loading can't be repeated, because no memory has been saved yet.
-    if (exceeded !== 'work' || this.currentCall.budget === loadBudget) return first;
-
-    // QuickJS reports a jump back to a loop's start at the line before the loop. So we run the step
-    // again, and stop it one jump sooner: evaluating `0` first advances the engine's count by one.
-    // The second call overwrites `exceeded`, which our caller still needs, so we put it back.
-    this.memory.reset();
-    context.evalCode('0');
-    this.currentCall = { ...this.currentCall, interrupts: 0, elapsedMs: startStopwatch() };
-    this.exceeded = undefined;
-    const secondError = call().error;
-    this.exceeded = exceeded;
-    const second = secondError ? locateThrown(secondError) : [];
-
-    // Either stop may be the misreported one, so the later line wins. One stack may be a call
-    // deeper than the other, so we compare frames that are equally far from the outermost frame.
-    const depth = Math.min(first.length, second.length);
-    const firstLine = first.at(-depth)?.line ?? 0;
-    const secondLine = second.at(-depth)?.line ?? 0;
-    return secondLine > firstLine ? second : first;
   }
 
   /** Makes a call into the engine. Throws LimitError if the program was stopped. */
@@ -317,7 +283,7 @@ export class Sandbox extends JsonNode {
       throw this.recordFatalError(message);
     }
 
-    if (result.error) throw this.recordLimitReached(this.locateInterrupt(result.error, call));
+    if (result.error) throw this.recordLimitReached();
 
     // A step's first interrupt is free. It can come after a single jump, because the engine counts
     // on from where loading ended.
@@ -343,7 +309,7 @@ export class Sandbox extends JsonNode {
   }
 
   /** Counts a call that was interrupted or ran out of memory, and returns the error to throw. */
-  private recordLimitReached(locations: readonly SourceLocation[]): LimitError {
+  private recordLimitReached(): LimitError {
     // A call that failed without being interrupted has run out of memory.
     const exceeded = this.exceeded ?? 'memory';
     const { budget } = this.currentCall;
@@ -358,11 +324,10 @@ export class Sandbox extends JsonNode {
     const error = new LimitError(`${describeExceeded(exceeded, budget)} ${when}`, {
       isFinal,
       wasTooSlow,
+      mayBeLoop: true,
     });
 
-    // A final error is thrown again for every later step, so it gets no location.
     if (isFinal) this.fatalError = error;
-    else error.locations = locations;
     return error;
   }
 }

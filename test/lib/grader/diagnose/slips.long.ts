@@ -7,10 +7,9 @@ import { readMergedSolution } from '../../../../apps/generate/exercises/exercise
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { createScriptRunner } from '../../../../apps/grader/jobs/runner.ts';
 import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
+import { chooseHints } from '../../../../lib/exercise/hints.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
-import { bundleWithSourceMap } from '../../../../lib/grader/sandbox/bundle.ts';
-import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -74,33 +73,21 @@ test("a rule that the exercise supplies is not blamed if a student's rule explai
 /** It never raises lastApplied. */
 const endlessLoop = 'while (me.lastApplied < me.commitIndex) me.log.entryAt(me.lastApplied);';
 
-test('an endless loop is blamed on its rule and its line', async (t) => {
-  const edits = atStartOfApplyCommitted(endlessLoop);
+for (const loop of [endlessLoop, 'while (true) {}']) {
+  test(`the verdict on "${loop}" asks about a loop, and marks no line and has no hint`, async (t) => {
+    const edits = atStartOfApplyCommitted(loop);
 
-  const { cause, blamedLine } = await gradeWithEdits(replication, edits, { forceSandbox: true });
+    const result = await gradeWithEdits(replication, edits, { forceSandbox: true });
 
-  t.deepEqual([cause?.rule, blamedLine], ['apply-committed', endlessLoop]);
-});
-
-test('the sandbox reports the line of an endless loop, wherever in an iteration it interrupts', async (t) => {
-  const looping = withEdits(readMergedSolution(replication), atStartOfApplyCommitted(endlessLoop));
-
-  // The engine interrupts after a fixed number of jumps and calls. So each extra call while the
-  // program loads moves the interrupt to another point of the iteration.
-  for (const extraCalls of [0, 1, 2, 3]) {
-    const text = `${looping}
-      const call = () => { globalThis.called = true }; ${'call();'.repeat(extraCalls)}`;
-    const { program, map } = await bundleWithSourceMap(buildSubmittedFromText(replication, text));
-    const node = await Sandbox.loadTraced(program, map);
-    const withEntryToApply = { ...node.init('A', ['B', 'C']), commitIndex: 1 };
-
-    t.throws(
-      () => node.step(withEntryToApply, { type: 'HeartbeatTimeout' }),
-      ({ locations }) => lineAt(text, locations[0].line) === endlessLoop,
-      `with ${extraCalls} extra calls, the error points to the loop`,
-    );
-  }
-});
+    const { cause, verdict, problem } = result;
+    t.equal(cause?.rule, 'apply-committed');
+    t.match(verdict, /takes too long.*Is there an endless loop\?$/);
+    t.match(result.blamedLine, /applyCommitted|apply-committed|then\(/, 'the place is the rule');
+    t.ok(problem.code.length > 0 && problem.code.every(({ markedLine }) => !markedLine));
+    t.deepEqual([chooseHints(problem, replication), problem.answer], [[], undefined]);
+    t.equal(chooseHints({ rules: problem.rules }, replication).length, 3, 'the rule has hints');
+  });
+}
 
 const logCutAtNaN = 'me.log.upTo(NaN).append([{ term: 1, command: "x=1" }]);';
 

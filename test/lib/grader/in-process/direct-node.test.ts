@@ -46,7 +46,7 @@ async function runCluster(stepCode: string, topLevelCode = '') {
 test('a step that depends only on its state needs no sandbox, even if it throws', async (t) => {
   // These nodes never restart their election timers, so A takes just one step.
   t.equal(await runCluster('me.currentTerm += 1'), 1);
-  t.equal(await runCluster("throw new Error('not yet')"), 'it throws: not yet');
+  t.equal(await runCluster("throw new Error('not yet')"), 'it fails: not yet');
   t.equal(await runCluster('me.currentTerm = 1 + me.log.lastIncludedIndex'), 1, 'it reads its log');
 });
 

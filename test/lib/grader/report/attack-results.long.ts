@@ -261,7 +261,7 @@ test('an assignment that is a set of features, and not a chapter, has no attacks
 
 test('a rule that loops, floods, or leaves an absurd state loses only its own attack', async (t) => {
   const cases = [
-    { action: 'for (;;);', reason: /takes too long/ },
+    { action: 'for (;;);', reason: /takes too long.*Is there an endless loop\?$/ },
     {
       action: "for (let i = 0; i < 900; i++) act.broadcast({ type: 'RequestVote', term: 1 })",
       reason: /never stop sending/,
