@@ -3,8 +3,13 @@
 // says why the step matters.
 
 import { findReasonAgainstChoice } from '../../../../lib/cluster/questions.ts';
+import {
+  describeCaptionSteps,
+  findCaptionSteps,
+} from '../../../../lib/presentation/narrator/caption-steps.ts';
 import { clusterStatusTitle } from '../../../../lib/presentation/narrator/cluster-status.ts';
 import { runEndTitle } from '../../../../lib/presentation/narrator/turning-points.ts';
+import type { TurningPoint } from '../../../../lib/trace/trace.ts';
 import { QuestionPanel, feedbackLabels } from '../panels/question.tsx';
 import { StepNarration } from '../panels/narration.tsx';
 import type { FigurePlayer } from './player.ts';
@@ -16,12 +21,29 @@ interface Props {
   readonly answer: (choice: string) => void;
 }
 
+/** Says so if the caption at a step, which shows `point` if there is one, covers other steps. */
+function describeScope(
+  { played }: FigurePlayer,
+  step: number,
+  point: TurningPoint | undefined,
+): string | undefined {
+  // A point that the figure adds by itself describes a single step, or the outcome.
+  const comesFromRun = played.points.some(
+    (each) => each.step === step && each.title === point?.title,
+  );
+  if (point && !comesFromRun) return undefined;
+
+  const steps = findCaptionSteps(played.trace, point ? played.points : [], step);
+  return steps && describeCaptionSteps(steps, step);
+}
+
 /** The stylesheet reserves the space for this text, so that the controls below it don't jump. */
-function findLongestCaption({ points, played }: FigurePlayer): string | undefined {
-  const captions = points.map(({ step, title, says }) => {
-    const rightChoice = played.choices.get(step)?.[0];
+function findLongestCaption(player: FigurePlayer): string | undefined {
+  const captions = player.points.map((point) => {
+    const { step, title, says } = point;
+    const rightChoice = player.played.choices.get(step)?.[0];
     const feedback = rightChoice ? `${feedbackLabels.wrong} ${rightChoice}. ` : '';
-    return `${feedback}${title}. ${says}`;
+    return `${feedback}${title}. ${says} ${describeScope(player, step, point) ?? ''}`;
   });
   return captions.sort((one, other) => other.length - one.length)[0];
 }
@@ -57,6 +79,7 @@ export function FigureCaption({ player, correction, answer }: Props) {
   const showsOnlyOutcome = Boolean(outcome) && violations.length === 0;
   // `isTold` means that the page already describes the grader's violation, so we leave it out.
   const violationBesideFigure = live.verdict?.isTold ? live.verdict.violation : undefined;
+  const shownPoint = hidesTurningPoint(player, { showsOnlyOutcome }) ? undefined : point;
 
   return (
     <div class="caption" data-longest={findLongestCaption(player)}>
@@ -79,7 +102,8 @@ export function FigureCaption({ player, correction, answer }: Props) {
           <StepNarration
             {...{ moment, outcome, go }}
             violations={violations.filter((each) => each !== violationBesideFigure)}
-            point={hidesTurningPoint(player, { showsOnlyOutcome }) ? undefined : point}
+            point={shownPoint}
+            scope={describeScope(player, step, shownPoint)}
             record={steps[step - 1]}
             answered={asking}
             reason={findReasonAgainstChoice(

@@ -2,7 +2,8 @@
 // Details panel of a figure (an interactive run in a lesson), which combines several of them.
 //
 // - timeline.tsx, fields.tsx, and properties.tsx show the whole run, the nodes, and the invariants.
-// - rules.tsx (with paper.tsx) shows what Raft's rules did, and lets the reader switch them off.
+// - rules.tsx (with run-rules.ts and paper.tsx) shows what Raft's rules did, and lets the reader
+//   switch them off.
 // - what-if.tsx (with part-picker.tsx) searches for what breaks without them.
 // - narration.tsx, question.tsx, slider.tsx, and speed.tsx are used outside the Details panel.
 
@@ -21,6 +22,7 @@ import { togglePart } from './part-picker.tsx';
 import { PropertiesPanel } from './properties.tsx';
 import { runsOnRealCluster } from '../run/real-cluster.ts';
 import { RulesPanel } from './rules.tsx';
+import { describeRuleDifferences, listRunRules, listTaughtRules } from './run-rules.ts';
 import { downloadFile } from '../platform/download.ts';
 import { searchedNodes } from '../run/violation-search.ts';
 import { Timeline } from './timeline.tsx';
@@ -56,6 +58,8 @@ export function DetailsPanel(props: Props) {
   // Searches and saved runs refer to rules by their chapter, so they need its unmodified rules. A
   // figure about a myth (a misconception about Raft) has modified ones.
   const hasChapterRules = chapters.some(({ node }) => node === chapter.node);
+  // The search knows nothing of a scenario's variant, so it would report on other rules.
+  const canSearch = hasChapterRules && !studentNode && live.scenario.variant === undefined;
   // The conditions of a rule that the student has to write would give the exercise away.
   // `tasks` has such rules by their names.
   const isLeftToStudent = (ruleName: string) => studentNode && chapter.tasks?.[ruleName];
@@ -83,7 +87,9 @@ export function DetailsPanel(props: Props) {
       <Timeline played={played} step={step} go={go} />
       <RulesPanel
         played={played}
-        rules={chapter.node.rules.filter(({ name }) => !isLeftToStudent(name))}
+        rules={listRunRules(live).filter(({ name }) => !isLeftToStudent(name))}
+        taughtRules={listTaughtRules(live)}
+        differences={describeRuleDifferences(live)}
         moment={moment}
         without={without}
         toggle={studentNode ? undefined : toggle}
@@ -98,7 +104,7 @@ export function DetailsPanel(props: Props) {
         step={step}
         go={go}
       />
-      {!studentNode && hasChapterRules && (
+      {canSearch && (
         <WhatIf chapter={chapter} without={without} toggle={toggle} show={showFoundRun} />
       )}
       <section class="others" aria-label="Other runs">

@@ -16,10 +16,12 @@ interface StepProps {
   /** The step as it was recorded, with its author's note and question. */
   readonly record?: TraceStep | undefined;
   readonly point?: TurningPoint | undefined;
+  /** A remark that the turning point or the note is about more steps than this one. */
+  readonly scope?: string | undefined;
 }
 
 /** Shows a headline in bold, and then why the step matters. */
-export function StepSentence({ moment, record, point }: StepProps) {
+export function StepSentence({ moment, record, point, scope }: StepProps) {
   const narration = narrateStep(moment);
   const headline = point ? endWithPunctuation(point.title) : narration.what;
   const authorText = [record?.question?.answer, record?.note].filter(Boolean).join(' ');
@@ -29,6 +31,7 @@ export function StepSentence({ moment, record, point }: StepProps) {
   return (
     <>
       <b>{headline}</b> {explanation}
+      {scope && <small class="scope"> {scope}</small>}
     </>
   );
 }
@@ -74,7 +77,7 @@ export function StepNarration(props: Props) {
             answer={point ? `${shortAnswer} ` : question.answer}
           />
         )}
-        {showsSentence && <StepSentence moment={moment} record={record} point={point} />}
+        {showsSentence && <StepSentence {...{ moment, record, point }} scope={props.scope} />}
       </p>
       {shownViolations.map((violation) => (
         <ViolationNote key={violation.property} violation={violation} go={go} />

@@ -7,16 +7,21 @@ import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import type { RuleDescription } from '../../../../lib/trace/describe.ts';
 import { describeStep, formatFieldChange } from '../../../../lib/trace/describe.ts';
 import type { TraceStep } from '../../../../lib/trace/trace.ts';
-import { countPrologueSteps, computeStatesByStep } from '../../../../lib/trace/trace.ts';
+import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import type { PlayedRun } from '../run/live-run.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
 import { PaperLinks } from './paper.tsx';
 import { isSamePart } from './part-picker.tsx';
+import { findExplainedStep } from './run-rules.ts';
 
 interface Props {
   readonly played: PlayedRun;
-  /** The rules of the chapter, including those that are switched off. */
+  /** The rules of the run, including those that are switched off. */
   readonly rules: readonly RuleInfo[];
+  /** The rules whose code is on the page at `codePageUrl`. */
+  readonly taughtRules: readonly RuleInfo[];
+  /** Says how `rules` differ from `taughtRules`. It is empty if they don't. */
+  readonly differences: string;
   readonly moment: Moment;
   /** The parts that are switched off. */
   readonly without: readonly Part[];
@@ -29,14 +34,12 @@ interface Props {
 }
 
 export function RulesPanel(props: Props) {
-  const { played, rules, moment, without, toggle, codePageUrl, showsConditions, toggleConditions } =
-    props;
+  const { played, rules, taughtRules, differences, moment, without, toggle } = props;
+  const { codePageUrl, showsConditions, toggleConditions } = props;
   const { trace } = played;
   const previousStates = computeStatesByStep(trace)[moment.step - 1] ?? {};
 
-  // The reader starts at the end of the prologue (the setup), so its last step is not explained.
-  const isAtStart = moment.step === countPrologueSteps(trace);
-  const record = isAtStart ? undefined : trace.steps[moment.step - 1];
+  const { record, heading } = findExplainedStep(played, moment.step) ?? {};
   // A step in which no node acts, such as a partition, has no earlier state of a node.
   const stateBefore = previousStates[record?.node ?? ''];
   const explained = record && describeStep(record, stateBefore, played.node);
@@ -63,7 +66,7 @@ export function RulesPanel(props: Props) {
       showsConditions={showsConditions}
       isOff={isOff}
       toggle={toggle}
-      href={`${codePageUrl}#code-${rule.name}`}
+      href={taughtRules.includes(rule) ? `${codePageUrl}#code-${rule.name}` : undefined}
     />
   );
   return (
@@ -74,11 +77,13 @@ export function RulesPanel(props: Props) {
           Why?
         </button>
       </div>
+      {heading && <p class="event">{heading}</p>}
       {involvedNames.length === 0 && <p class="quiet">{explainWhyNoRuleRan(record)}</p>}
       {changesOutsideRules?.map((change) => (
         <p key={change.field}>{formatFieldChange(change)}</p>
       ))}
       {rules.filter(isVisible).map(renderRule)}
+      {differences && <p class="quiet">{differences}</p>}
       <details>
         <summary>{otherRules.length === rules.length ? 'All rules' : 'Other rules'}</summary>
         {otherRules.map((rule) => renderRule(rule))}
@@ -101,7 +106,8 @@ interface RuleProps {
   readonly showsConditions: boolean;
   readonly isOff: (part: Part) => boolean;
   readonly toggle: ((part: Part) => void) | undefined;
-  readonly href: string;
+  /** The address of the rule's code, if a page has it. */
+  readonly href: string | undefined;
 }
 
 function Rule({ rule, description, isInvolved, showsConditions, isOff, toggle, href }: RuleProps) {
@@ -153,7 +159,13 @@ function Rule({ rule, description, isInvolved, showsConditions, isOff, toggle, h
           );
         })}
         <p class="quiet">
-          {says} <PaperLinks paper={paper} /> · <a href={href}>Code</a>
+          {says} <PaperLinks paper={paper} />
+          {href && (
+            <>
+              {' '}
+              · <a href={href}>Code</a>
+            </>
+          )}
         </p>
       </details>
     </div>
