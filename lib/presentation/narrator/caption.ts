@@ -3,7 +3,7 @@
 // that matters, and it is held briefly so that routine notices don't replace it at once.
 
 import type { World } from '../../cluster/world.ts';
-import { describeConsequence, describeMissingMajority } from './consequence.ts';
+import { describeConsequence, describeMissingMajority, describeOverwrite } from './consequence.ts';
 
 /** How long an important caption is held, in virtual time. */
 const readingMs = 130;
@@ -39,6 +39,10 @@ export function nextCaption(last: Caption | undefined, world: World, notice: str
   if (situationOf(world) !== situationOf(last.world)) {
     return { world, lastNotice: notice, says: consequence || notice, heldUntilMs };
   }
+
+  // So does an overwritten entry. That follows soon after a heal, and would otherwise go untold.
+  const overwrite = describeOverwrite(last.world, world);
+  if (overwrite) return { world, lastNotice: notice, says: overwrite, heldUntilMs };
 
   const unchanged = { ...last, world, lastNotice: notice };
   if (world.time < last.heldUntilMs) return unchanged;

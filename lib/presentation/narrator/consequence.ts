@@ -312,6 +312,25 @@ function describeReplacedEntries(
   return `On ${after.id}, ${entries} conflicted with the leader's log, and the leader's log wins.`;
 }
 
+/** Reports that a running node has replaced entries of its log with those of a leader. */
+export function describeOverwrite(before: World, after: World): string {
+  const sentences = listNodeChanges(before, after).map((change) =>
+    describeReplacedEntries(change, before),
+  );
+  return sentences.find(Boolean) ?? '';
+}
+
+/** Pairs the old and the new state of each node that runs in both worlds. */
+function listNodeChanges(before: World, after: World, mentionedNode?: NodeId): NodeChange[] {
+  const changes: NodeChange[] = [];
+  for (const state of runningIn(after)) {
+    const oldState = before.states[state.id];
+    if (!oldState || before.down.has(state.id)) continue;
+    changes.push({ before: oldState, after: state, isMentioned: state.id === mentionedNode });
+  }
+  return changes;
+}
+
 function describeStepDown({ before, after, isMentioned }: NodeChange): string {
   if (before.role !== 'leader' || after.role !== 'follower') return '';
   const hasNewerTerm = (after.currentTerm ?? 0) > (before.currentTerm ?? 0);
@@ -329,12 +348,7 @@ export function describeConsequence(
   mentionedNode?: NodeId,
   shows?: Shows,
 ): string {
-  const changes: NodeChange[] = [];
-  for (const state of runningIn(after)) {
-    const oldState = before.states[state.id];
-    if (!oldState || before.down.has(state.id)) continue;
-    changes.push({ before: oldState, after: state, isMentioned: state.id === mentionedNode });
-  }
+  const changes = listNodeChanges(before, after, mentionedNode);
 
   // Each kind of change is reported for at most one node.
   const aboutNodes = [

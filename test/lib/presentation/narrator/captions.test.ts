@@ -234,6 +234,28 @@ test('while three of five nodes are down, the caption keeps saying that too few 
   t.end();
 });
 
+test("after a heal, the caption says that the old leader's write is overwritten", (t) => {
+  const { simulation, leader } = startFiveNodes();
+  const write = simulation.moves.find(({ on, act }) => on === leader && act.type === 'request');
+  simulation.make(`cut ${leader}`);
+  simulation.make(write.name);
+  simulation.advance(1000);
+  let caption = nextCaption(undefined, worldOf(simulation.run.cluster), simulation.notice);
+
+  // Watch the 130 ms for which the caption of the heal is held.
+  simulation.make('heal');
+  const captions = new Set<string>();
+  for (let frame = 0; frame < 130; frame++) {
+    caption = nextCaption(caption, worldOf(simulation.run.cluster), simulation.notice);
+    captions.add(caption.says);
+    simulation.advance(1);
+  }
+
+  // "On C, x=5 conflicted with the leader's log, and the leader's log wins."
+  t.match([...captions].join(' '), RegExp(`On ${leader}, .* conflicted with the leader's log`));
+  t.end();
+});
+
 test('when a leader is cut off from the majority, the caption says that it cannot commit', (t) => {
   const { simulation, leader, followers } = startFiveNodes();
   const before = worldOf(simulation.run.cluster);
