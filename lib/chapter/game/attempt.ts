@@ -4,11 +4,13 @@
 // A move has a name, such as `crash A` or `talk A B`, and takes one or more steps of the
 // simulation. A world is the state of the whole cluster between two steps.
 
+import type { Powers } from '../../cluster/moves.ts';
 import { makeMove, listPossibleMoves } from '../../cluster/moves.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
 import type { World } from '../../cluster/world.ts';
 import { worldOf } from '../../cluster/world.ts';
+import type { RaftNode } from '../../node/contract.ts';
 import type { Moment } from '../../presentation/moment/moment.ts';
 import { buildMoments } from '../../presentation/moment/moment.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -32,6 +34,10 @@ export interface Attempt {
   /** Set if we know that no win is possible anymore. */
   readonly lost?: Loss;
   readonly run: Run;
+  /** The implementation that the nodes run. */
+  readonly node: RaftNode;
+  /** What the player may do. */
+  readonly powers: Powers;
 }
 
 interface AttemptedMove {
@@ -113,7 +119,7 @@ export function playAttempt(
   });
 
   const wonAt = reachedAt[goals.length - 1];
-  const attempt = { trace, worlds, setupStepCount, moves, reachedAt, wonAt, run };
+  const attempt = { trace, worlds, setupStepCount, moves, reachedAt, wonAt, run, node, powers };
   return lost && wonAt === undefined ? { ...attempt, lost } : attempt;
 }
 

@@ -3,25 +3,22 @@
 // takes many, because it delivers messages among some nodes until none is left. A world is the
 // state of the whole cluster after a step, and a moment is a world with what a picture shows of it.
 
-import type { World } from '../../../../lib/cluster/world.ts';
-import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import { listAttemptMoments } from '../../../../lib/chapter/game/attempt.ts';
-import { describeAttemptMoves } from '../../../../lib/chapter/game/describe-moves.ts';
+import {
+  describeAttemptMoves,
+  summarizeTalk,
+} from '../../../../lib/chapter/game/describe-moves.ts';
 import {
   describeRefusalCondition,
   describeRefusalsInTalk,
 } from '../../../../lib/chapter/game/refusals.ts';
-import { describeConsequence } from '../../../../lib/presentation/narrator/consequence.ts';
-import { describeNodeChanges } from '../../../../lib/presentation/narrator/outcome.ts';
 import { StepSentence } from '../panels/narration.tsx';
 
 interface Props {
   readonly attempt: Attempt;
   readonly step: number;
 }
-
-const maxNodesInSummary = 2;
 
 export function AttemptCaption({ attempt, step }: Props) {
   const moment = listAttemptMoments(attempt)[step];
@@ -38,7 +35,7 @@ export function AttemptCaption({ attempt, step }: Props) {
   }
 
   // The overall result of a talk says more than its last message does.
-  const changes = summarizeTalk(talk.worldBefore, moment.world);
+  const changes = summarizeTalk(attempt, talk.worldBefore, moment.world);
   const refusals = describeRefusalsInTalk(attempt, step);
   const result = [changes, refusals].filter(Boolean).join(' ');
   const isBeforeWin = step < (attempt.wonAt ?? Infinity);
@@ -62,14 +59,4 @@ function findTalkEndingAt(attempt: Attempt, step: number) {
   const stepBefore = previousMove ? previousMove.ends : setupStepCount;
   const worldBefore = worlds[stepBefore];
   return worldBefore && { movePosition, worldBefore };
-}
-
-/** Says why a talk matters, or else which nodes it changed, with leaders first. */
-function summarizeTalk(before: World, after: World): string {
-  const rankOf = (node: NodeId) => (after.states[node]?.role === 'leader' ? 0 : 1);
-  const changes = after.nodes
-    .toSorted((one, other) => rankOf(one) - rankOf(other))
-    .map((node) => describeNodeChanges(before.states[node], after.states[node]))
-    .filter(Boolean);
-  return describeConsequence(before, after) || changes.slice(0, maxNodesInSummary).join(' ');
 }
