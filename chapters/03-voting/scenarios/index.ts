@@ -39,7 +39,7 @@ const splitVote: Scenario = {
       ['Another election', 'B passes its vote on', 'The first candidate wins'],
     );
     run.runFor(1);
-    run.note('A and C each hear of their second vote, and nobody gets a third one.');
+    run.note('A and C will each hear of a second vote, but nobody will get a third one.');
     run.prologue(() => run.runFor(140));
     run.mainPoint(
       'The vote is split three ways',

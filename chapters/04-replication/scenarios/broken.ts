@@ -51,7 +51,7 @@ export const neverCatchesUp: Scenario = {
     run.request('A', 'y=2');
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
-      'C crashes, and nothing can be committed',
+      'With C down, nothing can be committed',
       'A and B are still a quorum. But B rejects y=2, too, because it lacks the entry before it. The client waits in vain.',
     );
     run.deliver('AppendEntriesReply', 'B', 'A');
