@@ -164,7 +164,7 @@ test('a run opens at its first turning point, and shows each with its words, als
   const printed = formatRunAsText(loaded);
 
   // "Step 2 of 12 · 150 ms … ★ Two candidates Both need C."
-  t.match(opening, /Step 2 of .* ★ Two candidates Both need C\./);
+  t.match(opening, /Step 2 of .* ★ Two candidates \(steps 1 to 2\) Both need C\./);
   t.match(printed, /RequestVote from A\.\n★ C decides\n  It has one vote\./);
   t.end();
 });
