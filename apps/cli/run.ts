@@ -18,6 +18,7 @@ import {
 } from './common/chapter-names.ts';
 import type { ChapterFlags } from './common/open-chapter.ts';
 import {
+  markSpoilers,
   openChapterWithFlags,
   refuseChallengeAndLogs,
   withChapterFlags,
@@ -70,7 +71,7 @@ export const command = withChapterFlags(stepperCommand)
     const chapter = await (chapterFlag === undefined
       ? loadChapterOfTrace(traceFile)
       : loadNamedChapter(chapterFlag));
-    return openStepper(chapter, { ...flags, trace: traceFile });
+    return openStepper(markSpoilers(chapter), { ...flags, trace: traceFile });
   });
 
 /** Loads one of our chapters, or runs the code of the own chapter that the user has named. */

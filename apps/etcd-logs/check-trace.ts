@@ -14,7 +14,7 @@ import type { KeyEventCollector } from './key-events.ts';
 import { LeadershipTimeline } from './timeline.ts';
 import type { ObservationReader, Observation, UnreadableLogLine } from './observation.ts';
 
-/** All checks of a trace. Those whose violation does immediate harm come first. */
+/** All checks of a trace: those of elections, then of commits, and then of log replication. */
 export const allLogChecks: readonly LogCheck[] = [
   ...electionChecks,
   ...commitChecks,

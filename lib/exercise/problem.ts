@@ -39,6 +39,22 @@ export interface ToldStep {
   readonly isInFull: boolean;
   /** Whether to highlight the step, because the mistake is made in it or shows in it. */
   readonly isSuspect: boolean;
+  /** True if the node crashes or restarts in this step. */
+  readonly isCrashOrRestart?: true;
+}
+
+/**
+ * Returns the `shown` steps, followed by each crash and restart in `all` that lies between two
+ * shown steps of its node. Without those, a listing has values that change for no visible reason.
+ */
+export function withCrashesBetween<
+  Step extends Pick<ToldStep, 'step' | 'node' | 'isCrashOrRestart'>,
+>(shown: readonly Step[], all: readonly Step[]): Step[] {
+  const isBetween = ({ step, node }: Step) =>
+    shown.some((other) => other.node === node && other.step < step) &&
+    shown.some((other) => other.node === node && other.step > step);
+  const crashes = all.filter((step) => step.isCrashOrRestart && isBetween(step));
+  return [...new Set([...shown, ...crashes])];
 }
 
 export interface Problem {

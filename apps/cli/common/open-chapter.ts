@@ -15,7 +15,7 @@ import { openStepper } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { loadChapterByName, chapterNames, requireChapterExercise } from './chapter-names.ts';
-import { requireProjectPath } from './project.ts';
+import { hasTodosInProject, requireProjectPath } from './project.ts';
 
 export interface ChapterFlags extends LogsFlags {
   /** The student's file, or `true` for the chapter's exercise in the current project. */
@@ -51,7 +51,8 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   // `--own` by itself acts like `--exercise` without a file.
   const exercise = exerciseFlag ?? own;
   if (chapter.own) refuseBookOnlyFlags(chapter, flags);
-  if (!exercise) return openWithLogs(chapter, stepperFlags, linkToNextChapter(chapter));
+  if (!exercise)
+    return openWithLogs(markSpoilers(chapter), stepperFlags, linkToNextChapter(chapter));
 
   refuseChallengeAndLogs(stepperFlags, own ? '`--own`' : '`--exercise`');
   requireChapterExercise(chapter);
@@ -61,6 +62,12 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   // The opening makes the stepper show the student's node instead of the reference solution.
   const opening = await loadOpeningFromFile(chapter, file, { own: own ?? false });
   return openStepper(chapter, stepperFlags, opening, formatNodeFlags(flags));
+}
+
+/** A chapter's node includes the earlier chapters' rules, so it answers their exercises, too. */
+export function markSpoilers(chapter: Chapter): Chapter {
+  const names = chapterNames.slice(0, chapterNames.findIndex((name) => name === chapter.name) + 1);
+  return hasTodosInProject(names) ? { ...chapter, answersTodos: true } : chapter;
 }
 
 function refuseBookOnlyFlags({ name }: Chapter, flags: ChapterFlags): void {

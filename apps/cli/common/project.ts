@@ -3,6 +3,9 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
+import { findTodoLines } from '../../../lib/exercise/gaps.ts';
+import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isRunByNpmScript, formatCommand } from '../../../lib/terminal/format-command.ts';
@@ -22,6 +25,20 @@ export function requireProjectPath(path: string): string {
   throw new UsageError(
     `There are no exercises in this folder. Change to the folder with your exercises, or pass their path if the command takes one. If you have no exercises yet, create them with:\n  ${formatCommand('init')} my-raft`,
   );
+}
+
+/**
+ * Whether a student's project has a todo left in the exercise of one of these chapters. A checkout
+ * doesn't count, because it has the blank exercises even if its owner only reads.
+ */
+export function hasTodosInProject(chapterNames: readonly string[]): boolean {
+  const folder = findProjectFolder();
+  if (folder === undefined || relative(folder, packageRoot) === '') return false;
+
+  return chapterNames.some((name) => {
+    const text = readSavedTextOrEmpty(join(folder, exerciseFile({ name })));
+    return findTodoLines(text).size > 0;
+  });
 }
 
 /** Searches upward from the current folder for a folder with exercises. */

@@ -1,5 +1,5 @@
-// Compiles a file with a course's tests. Each call of `load` evaluates the file anew, so that no
-// test can carry anything over from one submission to the next.
+// Compiles a file with a course's tests. Each call of `load` evaluates the file anew, so that its
+// variables start afresh for each submission. Globals and the packages that it imports do not.
 
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';

@@ -131,7 +131,11 @@ export const diskIsCompacted = everyStep({
   paper: '§7; our own addition',
   says: 'A node that discards entries deletes them from its disk in the same step.',
   isAboutDisks: true,
-  breaks: unlessCrashed(({ node, state, diskAfter }, before) => {
+  breaks: unlessCrashed(({ node, state, restarted, diskAfter }, before) => {
+    // A restart can't write. It may drop the entries that its snapshot covers, if the node crashed
+    // between saving that snapshot and trimming its log.
+    if (restarted) return undefined;
+
     const lastDiscardedIndex = logOf(state).lastIncludedIndex;
     if (!diskAfter || lastDiscardedIndex <= logOf(before).lastIncludedIndex) return undefined;
 

@@ -242,9 +242,7 @@ export const electionsNeedPreVotes = everyStep({
       const startsElection = state.role === 'candidate' && termOf(state) !== oldTerm;
       if (!usesPreVote || !startsElection) return undefined;
 
-      // An election that TimeoutNow starts (thesis §3.10) needs no pre-votes.
-      const needsPreVotes = event?.type === 'ElectionTimeout' || isGrantedPreVote(event);
-      if (!needsPreVotes) return undefined;
+      if (!needsPreVotes(now)) return undefined;
 
       // Only a grant to a request from the term that the node is now leaving counts.
       const grants = grantsByNode.get(node);
@@ -259,6 +257,18 @@ export const electionsNeedPreVotes = everyStep({
     });
   },
 });
+
+/**
+ * Whether a step that leaves a candidate in a new term must rest on pre-votes. An election that
+ * TimeoutNow starts (thesis §3.10) needs none.
+ */
+function needsPreVotes({ node, event, state }: NodeStep): boolean {
+  if (event?.type === 'ElectionTimeout' || isGrantedPreVote(event)) return true;
+  if (!event || !isMessage(event) || !isPreVoteReply(event)) return false;
+
+  // A node may just adopt the term of a refusal. It has started an election if it votes for itself.
+  return voteOf(state) === node;
+}
 
 function isGrantedPreVote(event: NodeEvent | undefined): event is Message {
   if (!event || !isMessage(event)) return false;

@@ -8,6 +8,7 @@
 
 import { listViolationFacts } from '../../checks/property.ts';
 import type { ToldStep } from '../../exercise/problem.ts';
+import { withCrashesBetween } from '../../exercise/problem.ts';
 import { isReply } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause } from '../diagnose/evidence.ts';
@@ -22,7 +23,7 @@ import {
   listChangedFields,
 } from './format-step.ts';
 
-/** No screen has space for more. */
+/** No screen has space for more. The crashes and restarts between these steps come on top. */
 const maxNarratedSteps = 12;
 
 /** This many steps of each anchor's history rank above the network's faults, and the rest below. */
@@ -64,14 +65,13 @@ export function selectStepsToNarrate({
     ...interleave(histories, urgentStepsOfHistory, maxNarratedSteps),
   ]);
 
-  const narrated: ToldStep[] = [];
-  for (const step of [...ranked].slice(0, maxNarratedSteps)) {
+  const narrate = (step: RecordedStep): ToldStep => {
     const isMain = mainSteps.has(step);
     const isInFull = keySteps.includes(step) || counterparts.includes(step);
     // A change that counts as evidence is shown even if it takes up another line.
     const isEvidence = (field: string) =>
       isMain || field === 'log' || field === 'role' || mayDecideInAnchor(field, step, anchors);
-    const narration: ToldStep = {
+    return {
       step: step.number,
       node: step.node ?? '',
       rows: isInFull
@@ -79,17 +79,29 @@ export function selectStepsToNarrate({
         : [buildShortStepRow(steps, step, isEvidence)],
       isInFull,
       isSuspect: findSuspectSteps(failure, cause).includes(step.number),
+      ...(isCrashOrRestart(step) && { isCrashOrRestart: true }),
     };
+  };
+
+  const narrated: ToldStep[] = [];
+  for (const step of [...ranked].slice(0, maxNarratedSteps)) {
+    const narration = narrate(step);
 
     // One heartbeat says as much as three, so we skip a timeout that reads like a chosen step.
     const isRepeat =
-      !isMain &&
+      !mainSteps.has(step) &&
       step.act.type === 'timeout' &&
       narrated.some((other) => readsAlike(other, narration));
     if (!isRepeat) narrated.push(narration);
   }
-  return narrated;
+
+  const isOmitted = ({ number }: RecordedStep) => !narrated.some(({ step }) => step === number);
+  const omittedCrashes = steps.filter((step) => isCrashOrRestart(step) && isOmitted(step));
+  return withCrashesBetween(narrated, omittedCrashes.map(narrate));
 }
+
+const isCrashOrRestart = ({ act, lost: crashesMidway }: RecordedStep): boolean =>
+  act.type === 'crash' || act.type === 'restart' || crashesMidway !== undefined;
 
 const readsAlike = (one: ToldStep, other: ToldStep): boolean =>
   one.node === other.node && isSameContentSafely(one.rows, other.rows);

@@ -28,8 +28,15 @@ interface Exchange {
 interface StuckPair {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Clauses that say what is stuck, such as `B's commitIndex stays at 1, short of 3`. */
-  readonly stuck: readonly string[];
+  readonly stuck: readonly StuckValue[];
+}
+
+/** A value in a node's state that doesn't move in the late steps. */
+interface StuckValue {
+  readonly node: NodeId;
+  readonly read: (state: NodeState) => unknown;
+  /** A clause such as `B's commitIndex stays at 1, short of 3`. */
+  readonly says: string;
 }
 
 /** An exchange must occur this often among the late steps to count as repeating. */
@@ -47,7 +54,10 @@ export function findStall(
   const midpoint = Math.ceil((waitBeginsAfter + steps.length) / 2);
 
   for (const { from, to, stuck } of listStuckPairs(cluster, steps.slice(midpoint))) {
-    const repeats = findRepeats(listExchanges(steps, from, to), midpoint);
+    // The exchange may have begun to repeat while the values still moved. The stall begins later.
+    const lastMove = Math.max(...stuck.map((value) => findLastMove(steps, value, cluster)));
+    const exchanges = listExchanges(steps, from, to).filter(({ step }) => step > lastMove);
+    const repeats = findRepeats(exchanges, midpoint);
     const [first, second] = repeats;
     if (!first || !second) continue;
 
@@ -59,16 +69,25 @@ export function findStall(
     const lostReply = listLosses(steps, step, reply).at(-1);
     const loss = lostReply ?? lostRequest;
     return {
-      says: `From step ${step} on, ${to} receives ${request.type} from ${from} ${repeats.length} times, but ${stuck[0]}.`,
+      says: `From step ${step} on, ${to} receives ${request.type} from ${from} ${repeats.length} times, but ${stuck[0]?.says}.`,
       facts: [
         ...(loss ? [loss] : []),
         { step, says: `${to} receives ${abbreviateMessage(request)}, and ${answer}` },
       ],
-      stuck,
+      stuck: stuck.map(({ says }) => says),
       shownBy: second.step,
     };
   }
   return undefined;
+}
+
+/** Returns the number of the step that gives a value its final state, or 0 if it never moves. */
+function findLastMove(steps: readonly Step[], stuck: StuckValue, cluster: Cluster): number {
+  const finalValue = stuck.read(cluster.stateOf(stuck.node));
+  const position = steps.findLastIndex(
+    ({ node, before }) => node === stuck.node && before && stuck.read(before) !== finalValue,
+  );
+  return position + 1;
 }
 
 /**
@@ -99,7 +118,8 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
       // A voter with a more up-to-date log is right to refuse.
       const voters = peers.filter((to) => isUpToDate(finalState, cluster.stateOf(to)));
       for (const to of voters) {
-        pairs.push({ from, to, stuck: [describeUnelected(finalState, lateSteps)] });
+        const says = describeUnelected(finalState, lateSteps);
+        pairs.push({ from, to, stuck: [{ node: from, read: isLeader, says }] });
       }
       continue;
     }
@@ -111,7 +131,7 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
     );
     if (!leadsThroughout) continue;
     for (const to of peers) {
-      pairs.push({ from, to, stuck: describeStuckIndexes(states, lateStatesOf(to)) });
+      pairs.push({ from, to, stuck: listStuckIndexes(states, lateStatesOf(to)) });
     }
   }
 
@@ -161,19 +181,17 @@ function listDecidingVotes(candidate: NodeId, steps: readonly Step[]): Message[]
   return asksForRealVotes ? replies.filter(({ type }) => type === 'RequestVoteReply') : replies;
 }
 
-/**
- * Describes the indexes that lag without ever moving, in the order in which an entry passes them.
- */
-function describeStuckIndexes(
+/** Lists the indexes that lag without ever moving, in the order in which an entry passes them. */
+function listStuckIndexes(
   leaderStates: readonly NodeState[],
   followerStates: readonly NodeState[],
-): string[] {
+): StuckValue[] {
   const [leader] = leaderStates;
   const [follower] = followerStates;
   if (!leader || !follower) return [];
 
-  const clauses: string[] = [];
-  // Adds a clause if the index that `read` returns stays at one value below `target`.
+  const stuck: StuckValue[] = [];
+  // Adds the index that `read` returns if it stays at one value below `target`.
   const addIfStuck = (
     states: readonly NodeState[],
     name: string,
@@ -182,8 +200,9 @@ function describeStuckIndexes(
   ) => {
     const [value, ...laterValues] = states.map(read);
     const isBehind = typeof value === 'number' && value < target;
-    if (isBehind && laterValues.every((each) => each === value)) {
-      clauses.push(`${states[0]?.id}'s ${name} stays at ${value}, short of ${target}`);
+    const node = states[0]?.id;
+    if (node !== undefined && isBehind && laterValues.every((each) => each === value)) {
+      stuck.push({ node, read, says: `${node}'s ${name} stays at ${value}, short of ${target}` });
     }
   };
 
@@ -195,7 +214,7 @@ function describeStuckIndexes(
   addIfStuck(followerStates, 'commitIndex', (state) => state.commitIndex, leader.commitIndex);
   addIfStuck(leaderStates, 'lastApplied', (state) => state.lastApplied, leader.commitIndex);
   addIfStuck(followerStates, 'lastApplied', (state) => state.lastApplied, follower.commitIndex);
-  return clauses;
+  return stuck;
 }
 
 function listExchanges(steps: readonly Step[], from: NodeId, to: NodeId): Exchange[] {

@@ -6,6 +6,7 @@
 // `▶` marks a suspect step. Parts that are "evidence" are kept when others have to be left out.
 
 import type { StepPart, StepRow, ToldStep } from '../../exercise/problem.ts';
+import { withCrashesBetween } from '../../exercise/problem.ts';
 
 /** As wide as `AppendEntriesReply from A`. A longer event pushes only its own row to the right. */
 const maxColumnsOfLabel = 25;
@@ -15,7 +16,8 @@ const minColumnsOfText = 24;
 
 /**
  * Takes steps with the most important first, and shows those that fit, in the order of the run.
- * A step that does not fit is left out entirely, because half of a value would mislead.
+ * A step that does not fit is left out entirely, because half of a value would mislead. So is
+ * a step that does not fit together with the crashes that separate it from its node's other steps.
  */
 export function layOutSteps(
   steps: readonly ToldStep[],
@@ -24,9 +26,10 @@ export function layOutSteps(
 ): string[] {
   // Space is tight if even the marked steps alone don't fit with all of their parts.
   const isTight = alignSteps(selectMarked(steps), columns, { isTight: false }).length > rows;
-  const kept: ToldStep[] = [];
+  let kept: ToldStep[] = [];
   for (const step of steps) {
-    if (alignSteps([...kept, step], columns, { isTight }).length <= rows) kept.push(step);
+    const extended = withCrashesBetween([...kept, step], steps);
+    if (alignSteps(extended, columns, { isTight }).length <= rows) kept = extended;
   }
   return alignSteps(kept, columns, { isTight });
 }
@@ -35,7 +38,11 @@ export function layOutSteps(
 export const countMarkedRows = (steps: readonly ToldStep[], columns: number): number =>
   alignSteps(selectMarked(steps), columns, { isTight: true }).length;
 
-const selectMarked = (steps: readonly ToldStep[]) => steps.filter(({ isSuspect }) => isSuspect);
+const selectMarked = (steps: readonly ToldStep[]) =>
+  withCrashesBetween(
+    steps.filter(({ isSuspect }) => isSuspect),
+    steps,
+  );
 
 export const sortInRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
   steps.toSorted((one, other) => one.step - other.step);

@@ -105,7 +105,8 @@ export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict
   if (missed.size === goals.length) return noGoalReachedReason;
   if (noProgress?.isTotal) return describeTotalStandstill(noProgress);
 
-  // With every goal reached, any run that contradicts the paper or throws fails this test.
+  // With every goal reached, a departure from the paper fails this test, and so does a throw. Both
+  // count only in the fixed runs (see run-policies.ts).
   if (missed.size === 0) return departures[0];
 
   // A departure from the paper may be why a goal was missed, and one mistake should not cost points

@@ -332,3 +332,17 @@ longTest('every challenge of the book is won by typing its solution', (t) => {
   }
   t.end();
 });
+
+test('w asks before it shows code that answers a todo, and only then', (t) => {
+  const spoiling = { ...election.chapter, answersTodos: true };
+  const { press } = readerOf(buildLoadedRun(spoiling, election.trace, []));
+  const code = /me\.role = 'candidate'/;
+
+  const question = press('right', 'w');
+  t.match(question, /may give away a todo in your exercises\. Press w again/);
+  t.doesNotMatch(question, code);
+  t.doesNotMatch(press('home', 'right', 'w'), code, 'another key is no confirmation');
+  t.match(press('w'), code);
+  t.match(readerOf(election).press('right', 'w'), code);
+  t.end();
+});

@@ -80,3 +80,20 @@ test('if a node counts a pre-vote from an older term, the violation names that p
   t.equal(violationIfAskedInTerm(2), undefined, 'a pre-vote from the same term counts');
   t.end();
 });
+
+test('a refused pre-vote does not count toward an election, but its term may be adopted', (t) => {
+  const request = { type: 'PreVote', from: 'A', to: 'B' };
+  const refusal = { type: 'PreVoteReply', from: 'B', to: 'A', voteGranted: false };
+  const violationIfVotingFor = (votedFor: string | null) =>
+    violationIn(
+      electionsNeedPreVotes,
+      step('A', {}),
+      step('A', {}, { type: 'ElectionTimeout' }, send(request)),
+      step('B', {}, request, send(refusal)),
+      step('A', { role: 'candidate', currentTerm: 3, votedFor, peers: ['B', 'C'] }, refusal),
+    );
+
+  t.match(violationIfVotingFor('A')?.later.says ?? '', /starts an election/);
+  t.equal(violationIfVotingFor(null), undefined);
+  t.end();
+});

@@ -406,3 +406,24 @@ test("a node's values can't clear the terminal or fake a marked step, and privat
   t.equal(markedRows.length, 1, 'in a report, only the real mark begins a row');
   t.end();
 });
+
+test('a listing of any size has each crash and restart between two steps of a node', (t) => {
+  // A restarts more often than a listing has steps, and the verdict cites only its two timeouts.
+  const outage = ['crash', 'restart'].map((type) => ({ type, node: 'A' }));
+  const acts = [electionTimeoutOfA, ...Array(7).fill(outage).flat(), electionTimeoutOfA];
+  const violation = { earlier: { step: 1, says: 'first' }, later: { step: 16, says: 'last' } };
+  const shortest = { nodes: ['A', 'B'], acts, kind: 'check', violation };
+
+  const selected = selectStepsToNarrate({ shortest, steps: recordSteps(figure2, shortest) });
+
+  t.equal(selected.length, acts.length);
+  for (const rows of [8, 12, 16, 30]) {
+    // "   2  A  crash", or "▶ 16  A  gets    election timeout"
+    const numbers = layOutSteps(selected, 80, rows).flatMap(
+      (row) => /^. +(\d+) {2}A /.exec(row)?.[1] ?? [],
+    );
+    t.equal(numbers.at(-1), '16');
+    t.equal(numbers.length, 17 - Number(numbers[0]), `no gap in ${rows} rows: ${numbers}`);
+  }
+  t.end();
+});

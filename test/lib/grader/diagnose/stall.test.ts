@@ -178,3 +178,34 @@ test('a candidate that gets only pre-votes is not said to get a yes vote', (t) =
   t.match(stall.says, /does not become leader\.$/);
   t.end();
 });
+
+test('a stall begins only after its stuck value has moved for the last time', (t) => {
+  // Once B has the field `isStuck`, it forgets what it has applied, and applies nothing more.
+  const forgets = {
+    init: correctNode.init,
+    step(before, event) {
+      if (event.type === 'ClientRequest' && event.command === 'forget') {
+        return { state: { ...before, isStuck: true, lastApplied: 0 }, effects: [] };
+      }
+      const { state, effects } = correctNode.step(before, event);
+      if (!state.isStuck) return { state, effects };
+      const otherEffects = effects.filter(({ type }) => type !== 'apply');
+      return { state: { ...state, lastApplied: 0 }, effects: otherEffects };
+    },
+  };
+  let forgettingStep = 0;
+
+  // The heartbeats are all alike, both before and after B forgets.
+  const { stall } = playAndWait(forgets, (run) => {
+    run.timeout('A');
+    run.settle();
+    run.request('A', 'x=1');
+    run.runFor(500);
+    run.request('B', 'forget');
+    forgettingStep = run.steps;
+  });
+
+  t.match(stall.says, /but B's lastApplied stays at 0/);
+  t.ok(stall.facts.at(-1).step > forgettingStep, stall.says);
+  t.end();
+});
