@@ -51,8 +51,9 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   // `--own` by itself acts like `--exercise` without a file.
   const exercise = exerciseFlag ?? own;
   if (chapter.own) refuseBookOnlyFlags(chapter, flags);
-  if (!exercise)
+  if (!exercise) {
     return openWithLogs(markSpoilers(chapter), stepperFlags, linkToNextChapter(chapter));
+  }
 
   refuseChallengeAndLogs(stepperFlags, own ? '`--own`' : '`--exercise`');
   requireChapterExercise(chapter);

@@ -234,7 +234,7 @@ export const electionsNeedPreVotes = everyStep({
     };
 
     return unlessCrashed((now, before) => {
-      const { node, event, state, effects } = now;
+      const { node, state, effects } = now;
       const oldTerm = termOf(before);
       usesPreVote ||= listSentMessages(effects).some(isPreVote);
       trackRound(now, oldTerm);
