@@ -7,6 +7,7 @@ import { lacking, replacing } from '../../lib/rules/node.ts';
 import type { Actions } from '../../lib/rules/rule.ts';
 import { rulesFor } from '../../lib/rules/rule.ts';
 import { grantPreVote } from '../../chapters/07-prevote/prevote.ts';
+import { truncateConflict } from '../../chapters/08-persistence/persistence.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import * as chapter10 from '../../chapters/10-snapshots/snapshots.ts';
 import * as chapter11 from '../../chapters/11-membership/membership.ts';
@@ -125,6 +126,34 @@ const keepsPendingFlag = replacing(
   }),
   refine(chapter11.beginChange, {
     when: { 'no configuration is pending': (me) => !Reflect.get(me, 'isPending') },
+  }),
+);
+
+/**
+ * After a rollback, it takes the configuration that is now the latest for the only one in its log.
+ * For any index before that one, it falls back on the voters of its previous snapshot.
+ */
+const forgetsEarlierVoters = replacing(
+  protocol,
+  refine(truncateConflict, {
+    then(me, event, act) {
+      const latestIndex = me.log.lastConfigurationIndex;
+      truncateConflict.then(me, event, act as Actions);
+      const isRolledBack = me.log.lastIndex < latestIndex;
+      if (isRolledBack) Object.assign(me, { oldestKnownIndex: me.log.lastConfigurationIndex });
+    },
+  }),
+  refine(chapter11.compactLog, {
+    then(me, event, act) {
+      const { lastApplied: lastIncludedIndex, machine, sessions } = me;
+      const isForgotten = lastIncludedIndex < Number(Reflect.get(me, 'oldestKnownIndex') ?? 0);
+      const { configuration } = latestConfiguration(me, isForgotten ? 0 : lastIncludedIndex);
+      const lastIncludedTerm = me.log.termAt(lastIncludedIndex) ?? 0;
+      const end = { lastIncludedIndex, lastIncludedTerm };
+      me.snapshot = { ...end, machine, sessions, configuration };
+      me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm);
+      act.persist({ snapshot: me.snapshot, log: end });
+    },
   }),
 );
 
@@ -344,6 +373,15 @@ export const members: readonly Bug[] = [
     damages: ['install-snapshot', 'use-configuration'],
     node: keepsDiscardedVoters,
     correct: plainNode,
+  },
+  {
+    name: 'rollback-forgets-earlier-members',
+    chapter,
+    wrong:
+      'A node whose latest configuration is truncated forgets those before the one that is now the latest, so a snapshot that ends earlier holds voters who were removed.',
+    origin: '§7, thesis §4.1, §5.1',
+    damages: ['truncate-conflict', 'compact-log'],
+    node: forgetsEarlierVoters,
   },
   {
     name: 'transfer-outlives-its-term',

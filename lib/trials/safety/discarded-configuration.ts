@@ -1,11 +1,14 @@
 // Exposes a follower that installs a snapshot, but goes on using a configuration from the log that
 // it discards (Fig. 13, steps 7 and 8). That configuration was never committed, although its index
 // may be higher than any in the snapshot. A `Steering` plays the network and the timers, and drops
-// each message that the script doesn't deliver.
+// each message that the script doesn't deliver. In the other runs of this trial, the configuration
+// is discarded by a truncation (see truncated-configuration.ts).
 
-import type { Steering } from '../drivers/steering.ts';
-import { defineSteeredRun } from '../drivers/steering.ts';
-import { logAt, missGoal, firstNodeIds } from '../trial.ts';
+import type { Run } from '../../cluster/run.ts';
+import { Steering } from '../drivers/steering.ts';
+import type { ShortRun } from '../trial.ts';
+import { logAt, missGoal, catchMissedGoal, firstNodeIds, oneRunOfEach } from '../trial.ts';
+import { nodeCount, snapshotEnds, truncateThirdChange } from './truncated-configuration.ts';
 
 const everyone = firstNodeIds(3);
 
@@ -15,11 +18,19 @@ const maxWrites = 60;
 /** A leader may need some heartbeats to learn what A lacks, and more to send the snapshot. */
 const maxHeartbeats = 10;
 
-export const discardedConfiguration = defineSteeredRun(
-  'discarded-configuration',
-  3,
-  replaceLogBySnapshot,
-);
+export const discardedConfiguration: ShortRun = {
+  name: 'discarded-configuration',
+  ...oneRunOfEach(
+    {
+      size: everyone.length,
+      play: (run) => catchMissedGoal(() => replaceLogBySnapshot(new Steering(run))),
+    },
+    ...snapshotEnds.map((end) => ({
+      size: nodeCount,
+      play: (run: Run) => catchMissedGoal(() => truncateThirdChange(new Steering(run), end)),
+    })),
+  ),
+};
 
 /**
  * A is cut off, and doesn't know that B has replaced it. B commits entries with C, and compacts
