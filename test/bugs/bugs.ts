@@ -6,6 +6,7 @@ import { clients } from './clients.ts';
 import { commit } from './commit.ts';
 import { halfRight } from './half-right.ts';
 import { hidden } from './hidden.ts';
+import { lastEntry } from './last-entry.ts';
 import { leftOut } from './left-out.ts';
 import { majorities } from './majorities.ts';
 import { members } from './members.ts';
@@ -47,4 +48,5 @@ export const bugs: readonly Bug[] = [
   ...hidden,
   ...together,
   ...plain,
+  ...lastEntry,
 ];

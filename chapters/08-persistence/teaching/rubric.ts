@@ -27,13 +27,14 @@ import {
   leaderWritesBeforeSending,
   staleVoteIsClearedOnDisk,
 } from '../../../lib/checks/properties/advisory.ts';
-import { extraRun, goalRun } from '../../../lib/chapter/graded-run.ts';
+import { extraRun, goalRun, smallRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { followerRestarts, powerFailure } from '../../../lib/trials/liveness/restarts.ts';
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { stormsWithRestarts } from '../../../lib/trials/liveness/survive-storms.ts';
 import { interruptedVotes } from '../../../lib/trials/safety/interrupted-votes.ts';
+import { smallRestarts } from '../../../lib/trials/safety/small-cases.ts';
 import { rubric as previousRubric } from '../../07-prevote/teaching/rubric.ts';
 
 /** The checks of persistence that the rubric of Paxos (chapter 12) uses, too. */
@@ -60,6 +61,7 @@ export const persistence: Feature = {
     unsafe(logOnDiskIsInOrder, differentLogs),
   ],
   runs: [
+    smallRun(smallRestarts),
     goalRun(powerFailure),
     extraRun(followerRestarts, steadyLeader),
     extraRun(interruptedVotes),

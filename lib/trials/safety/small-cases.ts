@@ -307,22 +307,101 @@ export const smallVotes = defineSmallCases(
   (run, pair) => buildLogsAndVote(run, pair, new Set()),
 );
 
+/** Lets a candidate ask one voter for its vote. Unlike in `elect`, the candidate need not win. */
+function askForVote(run: Run, candidate: NodeId, voter: NodeId, lateIds: Set<number>): void {
+  const ask = () => {
+    delayAllInFlight(run, lateIds);
+    startElection(run, [candidate], candidate);
+    deliverInOrder(run, [candidate, voter], { lateIds });
+  };
+  if (run.violation) return;
+
+  const voterTerm = run.stateOf(voter).currentTerm;
+  const hasLostContact = run.attempt({ type: 'timeout', node: voter, timer: 'contact' });
+  ask();
+  if (run.violation || hasLostContact || run.stateOf(voter).currentTerm !== voterTerm) return;
+
+  // Without a contact timer, a voter may ignore candidates until its own election timer runs out.
+  run.attempt({ type: 'timeout', node: voter, timer: 'election' });
+  ask();
+}
+
+/** A pair of logs, and what the voter does once the winner has repaired its log. */
+interface Repair extends LogPair {
+  /** Set if it votes in the next election. Otherwise, it is the candidate. */
+  readonly votesNext?: boolean;
+  /** Set if it restarts before that election. */
+  readonly restarts?: boolean;
+}
+
+/**
+ * Lets the winner of a vote repair the voter's log. If that truncates the log, an election between
+ * the repaired node and C follows, in which the candidate lacks just the last committed entry. So
+ * the candidate wins if the repaired node overstates the end of its log as a candidate, or
+ * understates it as a voter. The repaired node gets no entry in between, because appending one
+ * might refresh a cached last index or last term.
+ */
+function repairAndVote(run: Run, repair: Repair): void {
+  const { candidate: leader, shared, older, newer, votesNext, restarts } = repair;
+  const [leaderTail, truncatedTail] = leader === 'A' ? [older, newer] : [newer, older];
+  const lateIds = new Set<number>();
+  const repaired = buildLogsAndVote(run, repair, lateIds);
+
+  let length = shared + leaderTail;
+  const commitEntryWith = (follower: NodeId) => {
+    length += 1;
+    fillLog(run, leader, length);
+    replicateTo(run, leader, follower, lateIds);
+    delayAllInFlight(run, lateIds);
+  };
+
+  if (votesNext) commitEntryWith('C');
+  // The repair needs an entry of the new term, because a follower truncates its extra entries only
+  // at a conflict.
+  commitEntryWith(repaired);
+  if (truncatedTail === 0) return;
+  if (!votesNext) commitEntryWith('C');
+
+  if (restarts) {
+    run.crash(repaired);
+    run.restart(repaired);
+  }
+
+  if (votesNext) askForVote(run, 'C', repaired, lateIds);
+  else askForVote(run, repaired, 'C', lateIds);
+}
+
+/** The repairs that replace one entry after a shared one, with the repaired node as a voter. */
+const votesAfterRepair = [
+  { older: 1, newer: 0, candidate: 'B' },
+  { older: 0, newer: 1, candidate: 'A' },
+  { older: 1, newer: 1, candidate: 'B' },
+  { older: 1, newer: 1, candidate: 'A' },
+].map((tails) => ({ size: 3, shared: 1, ...tails, votesNext: true }));
+
 /**
  * Exposes a wrong consistency check or truncation, such as a follower that ignores prevLogTerm
- * (§5.3).
+ * (§5.3), or that has the wrong idea of its last entry afterward (§5.4.1).
  */
-export const smallRepairs = defineSmallCases(
+export const smallRepairs = defineSmallCases<Repair>(
   { name: 'small-repairs', covers: `voting and repair (${twoLogs})` },
-  [...logPairs, ...uncommittedPairs],
-  (run, pair) => {
-    const lateIds = new Set<number>();
-    const voter = buildLogsAndVote(run, pair, lateIds);
+  [...logPairs, ...uncommittedPairs, ...votesAfterRepair],
+  repairAndVote,
+);
 
-    const { candidate, shared, older, newer } = pair;
-    // Append one entry of the new term, because a follower truncates its extra entries only at a
-    // conflict.
-    const candidateLength = shared + (candidate === 'A' ? older : newer);
-    fillLog(run, candidate, candidateLength + 1);
-    replicateTo(run, candidate, voter, lateIds);
+/**
+ * Exposes a node that saves a wrong last index or last term when it truncates its log. There are
+ * few cases, because each restart launches a new process for a node in another language.
+ */
+export const smallRestarts = defineSmallCases<Repair>(
+  {
+    name: 'small-restarts',
+    covers: 'restarting after a repair (two cases: as a candidate, and as a voter)',
   },
+  [
+    // The repair makes A's log shorter in the first case, and longer in the second.
+    { size: 3, shared: 1, older: 2, newer: 0, candidate: 'B', restarts: true },
+    { size: 3, shared: 1, older: 1, newer: 0, candidate: 'B', restarts: true, votesNext: true },
+  ],
+  repairAndVote,
 );

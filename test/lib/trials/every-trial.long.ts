@@ -72,6 +72,7 @@ const failedBy = {
   'small-resends': guardsCommitted,
   'small-votes': inZoo('vote-without-comparing-logs'),
   'small-repairs': inZoo('prev-term-not-compared'),
+  'small-restarts': inZoo('last-index-on-disk-never-shrinks'),
   'rounds-of-three': inZoo('stale-leader-accepted'),
   'rounds-of-five': inZoo('plain-votes-kept'),
   rough: inZoo('vote-counted-twice'),

@@ -11,6 +11,7 @@ import { logOf } from '../../../../lib/node/log.ts';
 import { runActs } from '../../../../lib/search/shorten.ts';
 import { smallCommits, smallVotes } from '../../../../lib/trials/safety/small-cases.ts';
 import { createTrialRun } from '../../../../lib/trials/trial.ts';
+import { cachingLastEntry } from '../../../bugs/last-entry.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { commitsWhatItKeeps, guardsCommitted } from './commit-index-slips.ts';
@@ -119,6 +120,39 @@ for (const { name, chapter, node, brokenCheck } of faultyFollowers) {
     t.end();
   });
 }
+
+/** What a truncation leaves in a node's cache of its last index and last term. */
+const wrongCaches = {
+  'an index counted from the old end': 'lastLogIndex: old.lastLogIndex + entries.length',
+  'an index that never shrinks': 'lastLogIndex: Math.max(old.lastLogIndex, node.log.length)',
+  'an index that never grows': 'lastLogIndex: Math.min(old.lastLogIndex, node.log.length)',
+  'the index of the last kept entry': 'lastLogIndex: index',
+  'the term of a deleted entry': 'lastLogTerm: old.lastLogTerm',
+  'the term of the last kept entry': 'lastLogTerm: termAt(node, index)',
+  'a term that is too high': 'lastLogTerm: lastTerm(node) + 1',
+  'the old index and the old term': '...old',
+};
+
+for (const [name, fields] of Object.entries(wrongCaches)) {
+  longTest(`a node that caches ${name} is found unsafe, in memory or on disk`, (t) => {
+    const inMemory = gradeBySmallCases('capstone-repair', cachingLastEntry(fields));
+    const onDisk = gradeBySmallCases('capstone-restart', cachingLastEntry('', fields));
+
+    for (const { verdict } of [inMemory, onDisk]) {
+      t.equal(verdict.unsafe?.check.property.name, 'Only an up-to-date candidate gets a vote');
+    }
+    t.end();
+  });
+}
+
+longTest('a node that caches its last entry correctly passes every small case', (t) => {
+  const { unsafe, covered } = gradeBySmallCases('capstone-restart', cachingLastEntry()).verdict;
+
+  t.equal(unsafe, undefined);
+  t.equal(covered.size, 4, 'committing, resending, repair, and restarting');
+  for (const [cases, count] of covered) t.equal(count, cases.runs, cases.name);
+  t.end();
+});
 
 longTest('a follower that keeps a conflicting entry is shown with logs of just one entry', (t) => {
   const chapter = assignmentNamed('05-conflict-backoff');
