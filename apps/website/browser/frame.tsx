@@ -1,11 +1,13 @@
-// The script that every page of the website loads. It adds the search, marks the chapters and the
-// challenges that the reader has finished, and offers to store the website for offline use.
+// The script that every page of the website loads. It adds the search, keeps the keyboard's focus
+// in interactive runs, marks the chapters and the challenges that the reader has finished, and
+// offers to store the website for offline use.
 
 import { render } from 'preact';
 import { isEmbedded } from './lecture/embed.ts';
 import { OfflineChoice } from './offline-choice.tsx';
 import { PageSearch } from './site-search/page-search.tsx';
 import { showPassage } from './site-search/passage.ts';
+import { keepFocusInRuns } from './platform/keep-focus.ts';
 import { readFewestMoves, savePageToContinue, readPageToContinue } from './platform/progress.ts';
 import { installScrollAnchoring } from './platform/scroll-anchor.ts';
 import { readSolvedChapters } from './platform/solved.ts';
@@ -22,6 +24,7 @@ interface Lesson {
 }
 
 startSearchAndScrolling();
+keepFocusInRuns();
 explainMissingWorkshop();
 const allLessons = listLessons();
 trackLessons(allLessons);

@@ -89,12 +89,12 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
     return direction > 0 ? player.forward() : go(step - 1);
   });
 
-  // A button that disappears would take the keyboard's focus with it.
   const focusNext = () =>
     box.current?.querySelector<HTMLElement>('.main')?.focus({ preventScroll: true });
   const answer = (choice: string) => {
     if (!choices.includes(choice)) return;
     player.answer(choice);
+    // The reader may have answered in the picture, and goes on with Next.
     focusNext();
   };
 
@@ -102,7 +102,6 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   const returnTo = (position: RunPosition) => {
     pause();
     change(position);
-    focusNext();
   };
 
   const openFile = async (file: File | undefined) => {

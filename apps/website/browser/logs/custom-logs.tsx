@@ -96,7 +96,9 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
       </div>
       <p class="log-note">
         Pick a node or an entry to see why.{' '}
-        <span class="for-keys">You can also type terms into the grid.</span>{' '}
+        <span class="for-keys">
+          You can also type terms into the grid, with spaces between them.
+        </span>{' '}
         {describeSkippedEntries(grid)}
       </p>
       <LogGridEditor

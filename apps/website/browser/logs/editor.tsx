@@ -64,13 +64,30 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
   const addToTerm = (amount: number) => {
     if (pickedTerm !== undefined) setLog(node, log.toSpliced(index - 1, 1, pickedTerm + amount));
   };
-  /** Overwrites the picked cell, or the first entry if the cursor is on a name, and moves right. */
-  const typeTerm = (term: number) => {
-    const typedIndex = Math.max(index, nameColumn + 1);
+
+  /** The entry that the previous key has typed, until another key or a click ends its term. */
+  const lastTyped = useRef<{ index: number; term: number }>(undefined);
+  const endTerm = () => {
+    lastTyped.current = undefined;
+  };
+  const typeTerm = (typedIndex: number, term: number) => {
     const newLog = log.toSpliced(typedIndex - 1, 1, term);
     setLog(node, newLog);
     moveCursor(node, typedIndex + 1, newLog);
+    lastTyped.current = { index: typedIndex, term };
   };
+  /**
+   * A digit extends the term that was just typed, if the result is within the limit: `12` is one
+   * term, but `24` is two. Otherwise, it overwrites the picked cell, or the first entry if the
+   * cursor is on a name.
+   */
+  const typeDigit = (digit: number) => {
+    const last = lastTyped.current;
+    const extendedTerm = (last?.term ?? 0) * 10 + digit;
+    if (last && extendedTerm <= logPuzzleLimits.term) typeTerm(last.index, extendedTerm);
+    else if (digit > 0) typeTerm(Math.max(index, nameColumn + 1), digit);
+  };
+
   const appendEntry = (row: number) => {
     const rowLog = logs[row] ?? [];
     const lastTerm = rowLog.at(-1) ?? 1;
@@ -101,9 +118,12 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
   const hasEntry = pickedTerm !== undefined;
   const onKeyDown = (event: KeyboardEvent) => {
     const { key } = event;
+    const isDigit = /^\d$/.test(key);
+    // Some keyboards need Shift for each digit.
+    if (!isDigit && key !== 'Shift') endTerm();
     if (event.altKey || event.ctrlKey || event.metaKey) return;
 
-    if (/^[1-9]$/.test(key)) typeTerm(Number(key));
+    if (isDigit) typeDigit(Number(key));
     else if (key === 'ArrowRight') moveCursor(node, index + 1);
     else if (key === 'ArrowLeft') moveCursor(node, index - 1);
     else if (key === 'ArrowDown') moveCursor(node + 1, index);
@@ -119,7 +139,7 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
   return (
     <>
       <div class="log-board">
-        <div ref={tableBox} onKeyDown={onKeyDown}>
+        <div ref={tableBox} onKeyDown={onKeyDown} onPointerDown={endTerm}>
           <LogTable
             {...{ grid, analysis, picked, pick }}
             editing={{ appendEntry, maxEntries: logPuzzleLimits.entries }}

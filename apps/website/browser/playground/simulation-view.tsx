@@ -123,7 +123,11 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
             </span>
           ) : (
             <>
-              <b>{isSimple ? describeForBeginner(world) : narration.caption.says}</b>{' '}
+              <b>
+                {isSimple
+                  ? describeForBeginner(world, { isPaused: !isPlaying })
+                  : narration.caption.says}
+              </b>{' '}
               <span class="quiet">{invitation}</span>
             </>
           )}

@@ -6,7 +6,7 @@
 // 2. find-sections.ts ranks the sections of the website for a query.
 // 3. passage.ts links to the best paragraph of a section, and scrolls there.
 
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { SectionSearchResult, SearchSection } from './find-sections.ts';
 import { createSectionSearch } from './find-sections.ts';
 import { isFromDisk, NeedsServer } from '../platform/from-disk.tsx';
@@ -20,6 +20,10 @@ export function PageSearch() {
   const [search, setSearch] = useState<ReturnType<typeof createSectionSearch>>();
   const [query, setQuery] = useState('');
   const [hasFailed, setFailed] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  // True from Enter until there is a first result to open, because the search may still be loading.
+  const [wantsFirst, setWantsFirst] = useState(false);
+  const box = useRef<HTMLElement>(null);
 
   const loadSearch = async () => {
     // A page that was opened from a file, without a server, may not fetch anything.
@@ -39,12 +43,50 @@ export function PageSearch() {
     if (isCurrentAddress) setTimeout(showPassage);
   };
 
-  const onKeyDown = ({ key }: KeyboardEvent) => {
+  const changeQuery = (newQuery: string) => {
+    setQuery(newQuery);
+    setOpen(true);
+    setWantsFirst(false);
+  };
+
+  useLayoutEffect(() => {
+    if (!wantsFirst || !search) return;
+    setWantsFirst(false);
+
     const [first] = results;
-    if (key === 'Escape') setQuery('');
-    if (key === 'Enter' && first) {
-      onChoose(first);
-      location.assign(linkTo(first));
+    if (!first) return;
+    onChoose(first);
+    location.assign(linkTo(first));
+  }, [wantsFirst, search]);
+
+  // A click or a focus elsewhere closes the results, and one in the box opens them again.
+  useLayoutEffect(() => {
+    const follow = ({ target }: Event) => {
+      const isInside = target instanceof Node && box.current?.contains(target) === true;
+      setOpen(isInside);
+      if (!isInside) setWantsFirst(false);
+    };
+    const types = ['pointerdown', 'focusin'];
+    for (const type of types) document.addEventListener(type, follow);
+    return () => {
+      for (const type of types) document.removeEventListener(type, follow);
+    };
+  }, []);
+
+  const onKeyDown = (event: KeyboardEvent) => {
+    const { key, target } = event;
+    // The arrow keys move through these: first the field, and then the results.
+    const stops = [...(box.current?.querySelectorAll<HTMLElement>('input, a') ?? [])];
+    const position = stops.findIndex((stop) => stop === target);
+
+    if (key === 'Enter' && position === 0) setWantsFirst(true);
+    if (key === 'Escape') {
+      stops[0]?.focus();
+      changeQuery('');
+    }
+    if (key === 'ArrowDown' || key === 'ArrowUp') {
+      event.preventDefault();
+      stops[position + (key === 'ArrowDown' ? 1 : -1)]?.focus();
     }
   };
 
@@ -55,17 +97,16 @@ export function PageSearch() {
   };
 
   return (
-    <search>
+    <search ref={box} onKeyDown={onKeyDown}>
       <input
         type="search"
         placeholder="Search"
         aria-label="Search the notebook"
         value={query}
         onFocus={() => void loadSearch().catch(() => setFailed(true))}
-        onInput={({ currentTarget }) => setQuery(currentTarget.value)}
-        onKeyDown={onKeyDown}
+        onInput={({ currentTarget }) => changeQuery(currentTarget.value)}
       />
-      {query !== '' && (
+      {isOpen && query !== '' && (
         <ul aria-live="polite">
           {results.map((result) => (
             <li key={result.address}>

@@ -66,13 +66,16 @@ export function buildBeginnerScene({ moment }: Scene): Scene {
   };
 }
 
-export function describeForBeginner(world: World): string {
+export function describeForBeginner(world: World, { isPaused = false } = {}): string {
   const nodesWithMajority = runningIn(world).filter((state) => reachesMajority(world, state));
   if (nodesWithMajority.length === 0) {
     return 'You stopped them. New writes wait until a majority can talk, and no finished write is lost.';
   }
   const leader = nodesWithMajority.find(({ role }) => role === 'leader');
-  if (!leader) return 'The servers that can talk have no leader. Soon they will vote for one.';
+  if (!leader) {
+    const outlook = isPaused ? 'Press Play, and they will vote' : 'Soon they will vote';
+    return `The servers that can talk have no leader. ${outlook} for one.`;
+  }
   const reached = reachOf(world, leader.id).size;
   const all = world.nodes.length;
   return reached === all

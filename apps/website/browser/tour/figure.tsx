@@ -32,6 +32,13 @@ const withBold = (says: string) =>
     .split('**')
     .map((text, position) => (position % 2 === 1 ? <dfn key={text}>{text}</dfn> : text));
 
+/** The second half of a double click would hit whichever button has replaced the clicked one. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail !== 2) return;
+  event.stopPropagation();
+  event.preventDefault();
+}
+
 /** `next` is the anchor of the section after this stop. */
 // oxlint-disable-next-line complexity -- The markup is a flat list of the buttons of each state.
 export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next: string }) {
@@ -49,14 +56,6 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
 
   const panel = useRef<HTMLElement>(null);
   const hasActed = useRef(false);
-  // Most changes remove or disable the focused button, so the first usable one takes the focus.
-  useLayoutEffect(() => {
-    if (hasActed.current && document.activeElement?.matches('body, :disabled')) {
-      panel.current
-        ?.querySelector<HTMLElement>('button:enabled, a')
-        ?.focus({ preventScroll: true });
-    }
-  }, [state, step, outcome]);
 
   // On a small phone, scroll the stop's title away to show the choices. Once the reader has acted,
   // also show the minor buttons below them.
@@ -116,7 +115,12 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
   );
 
   return (
-    <article class="live" aria-label={stop.title} data-state={state}>
+    <article
+      class="live"
+      aria-label={stop.title}
+      data-state={state}
+      onClickCapture={ignoreSecondClick}
+    >
       <div class={isPaused || play.leaders.length > 0 ? undefined : 'leaderless'}>
         <ClusterView
           scene={{

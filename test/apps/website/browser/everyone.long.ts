@@ -211,3 +211,27 @@ visit(
     }
   },
 );
+
+visit(
+  'the first Tab shows “Skip to the content” over the top bar',
+  'about.html',
+  async (t, _, page) => {
+    await page.keyboard.press('Tab');
+
+    const textOnTop = await page.locator(':focus').evaluate((link) => {
+      const { x, y, width, height } = link.getBoundingClientRect();
+      return document.elementFromPoint(x + width / 2, y + height / 2).textContent;
+    });
+    t.equal(textOnTop, 'Skip to the content');
+  },
+);
+
+visit(
+  'with reduced motion, the front page says that a vote needs Play',
+  'index.html',
+  async (t, live) => {
+    await live.locator('.target.leader').click();
+
+    t.match(await live.locator('.story').innerText(), /no leader\. Press Play, and they will vote/);
+  },
+);

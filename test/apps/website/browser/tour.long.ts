@@ -195,3 +195,16 @@ visit(
     t.deepEqual(cutTexts, []);
   },
 );
+
+visit('a double click on Continue goes on by one step', 'tour.html', async (t, live, page) => {
+  const { name, steps } = stops.find((stop) => stop.steps.length > 2);
+  const continueButton = live.getByRole('button', { name: 'Continue' });
+  await loadAtAnchor(page, name);
+  while (!(await continueButton.isVisible())) await pressButton(live, 'Show me');
+
+  await continueButton.click();
+  // This is the second half of a double click, on a button of the new step.
+  await live.locator('.choices button').first().dispatchEvent('click', { detail: 2 });
+
+  t.equal(await live.locator('.says').innerText(), steps[1].says.replaceAll('**', ''));
+});

@@ -295,3 +295,13 @@ visit(
     await page.close();
   },
 );
+
+visit('typed digits form one term, up to the limit of 20', address, async (t, _, page) => {
+  const grid = gridIn(page);
+  await grid.getByRole('textbox').fill('1, 1');
+  await pressButton(grid, 'A, index 1');
+
+  await page.keyboard.type('1 1 24 9 10 12 20');
+
+  t.equal(await readLogsText(grid), '1 1 2 4 9 10 12 20, 1');
+});
