@@ -10,12 +10,12 @@ import { showPassage } from './site-search/passage.ts';
 import { keepFocusInRuns } from './platform/keep-focus.ts';
 import { readFewestMoves, savePageToContinue, readPageToContinue } from './platform/progress.ts';
 import { installScrollAnchoring } from './platform/scroll-anchor.ts';
-import { readSolvedChapters } from './platform/solved.ts';
+import type { ExerciseResult } from './platform/exercise-results.ts';
+import { migrateSolvedNames, readExerciseResult } from './platform/exercise-results.ts';
 import { isWebsiteStored, readStorage } from './platform/storage.ts';
 import { explainMissingWorkshop } from './platform/from-disk.tsx';
 
 interface Lesson {
-  readonly link: HTMLAnchorElement;
   /** The chapter's folder, such as `03-voting`. */
   readonly chapter: string;
   /** The path from the website's root. */
@@ -23,11 +23,13 @@ interface Lesson {
   readonly title: string;
 }
 
+migrateSolvedNames();
 startSearchAndScrolling();
 keepFocusInRuns();
 explainMissingWorkshop();
 const allLessons = listLessons();
-trackLessons(allLessons);
+rememberOpenLesson(allLessons);
+showExerciseResults();
 markWonChallenges();
 updateContinueLink(allLessons);
 offerOfflineCopy();
@@ -54,18 +56,41 @@ function listLessons(): Lesson[] {
     const chapter = link.dataset.chapter ?? '';
     // "3 Voting" becomes "Chapter 3: Voting".
     const title = link.textContent.replace(/^(\d+) /, 'Chapter $1: ');
-    return { link, chapter, page: `chapters/${chapter}/index.html`, title };
+    return { chapter, page: `chapters/${chapter}/index.html`, title };
   });
 }
 
-/** Marks the solved chapters, and remembers the chapter that is open. */
-function trackLessons(lessons: readonly Lesson[]): void {
-  for (const { link, chapter, page, title } of lessons) {
-    if (readSolvedChapters().includes(chapter)) link.append(' ✓ solved');
+function rememberOpenLesson(lessons: readonly Lesson[]): void {
+  for (const { chapter, page, title } of lessons) {
     if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded()) {
       savePageToContinue(page, title);
     }
   }
+}
+
+/** Marks the exercises in the list of lessons and on the front page's cards. */
+function showExerciseResults(): void {
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-chapter]')) {
+    const mark = link.appendChild(document.createElement('span'));
+    mark.className = 'progress';
+    const update = () => {
+      const result = readExerciseResult(link.dataset.chapter ?? '');
+      mark.textContent = result ? ` ${formatResult(result)}` : '';
+      link.classList.toggle('won', result?.isSolved === true);
+    };
+
+    update();
+    // The code may have changed in another tab, before the reader came back, or in this page.
+    addEventListener('storage', update);
+    addEventListener('pageshow', update);
+    link.closest('[popover]')?.addEventListener('beforetoggle', update);
+  }
+}
+
+function formatResult({ isSolved, milestones }: ExerciseResult): string {
+  if (isSolved) return '✓ solved';
+  if (milestones === 0) return '✎ started';
+  return milestones === 1 ? '✎ 1 milestone reached' : `✎ ${milestones} milestones reached`;
 }
 
 function markWonChallenges(): void {
@@ -90,7 +115,7 @@ function updateContinueLink(lessons: readonly Lesson[]): void {
   // If that page is a lesson, continue with the first unsolved lesson from there on.
   const position = lessons.findIndex(({ page }) => page === lastVisited.page);
   const lessonsAhead = position < 0 ? [] : lessons.slice(position);
-  const unsolved = lessonsAhead.find(({ chapter }) => !readSolvedChapters().includes(chapter));
+  const unsolved = lessonsAhead.find(({ chapter }) => !readExerciseResult(chapter)?.isSolved);
   const { page, title } = unsolved ?? lastVisited;
   link.href = `./${page}`;
   link.textContent = `Continue: ${title}`;

@@ -51,8 +51,12 @@ function renderCover(chapter: string): string {
   return `<span class="cover"><img src="${file}" alt="" loading="lazy" style="${style}"></span>`;
 }
 
-const renderCard = (address: string, title: string, description: string, coverHtml = '') =>
-  `<li><a href="${address}">${coverHtml}<b>${escapeMarkup(title)}</b> <small>${escapeMarkup(description)}</small></a></li>`;
+/** In the browser, a card that names a `chapter` (or `capstone`) shows the reader's progress. */
+function renderCard(address: string, title: string, description: string, chapter?: string): string {
+  const attribute = chapter === undefined ? '' : ` data-chapter="${chapter}"`;
+  const coverHtml = chapter === undefined ? '' : renderCover(chapter);
+  return `<li><a href="${address}"${attribute}>${coverHtml}<b>${escapeMarkup(title)}</b> <small>${escapeMarkup(description)}</small></a></li>`;
+}
 
 const renderCardList = (cards: readonly string[]) =>
   `<ul class="cards">\n${cards.join('\n')}\n</ul>`;
@@ -65,7 +69,7 @@ const chapterCards = chapters.map(({ name, adds: summary }) => {
     `chapters/${name}/index.html`,
     `${parseChapterNumber(name)} ${firstSentence}`,
     otherSentences.join('. '),
-    renderCover(name),
+    name,
   );
 });
 
@@ -84,6 +88,7 @@ const moreCards = [
     'chapters/capstone/index.html',
     'Final project',
     'Write Raft from a blank file, in TypeScript, Python, or Go.',
+    'capstone',
   ),
   renderCard(
     'traces/myths/index.html',

@@ -230,7 +230,7 @@ function fixNearlyRightValue(node: ts.Node, code: CheckedFile): Fix | undefined 
   const text = node.getText();
   if (text === 'undefined' || text === '-1') {
     if (!fits(checker.getNullType())) return undefined;
-    return { why: 'None is `null` here.', write: () => 'null' };
+    return { why: 'Here, `null` stands for no value.', write: () => 'null' };
   }
   if (fits(type)) return undefined;
 

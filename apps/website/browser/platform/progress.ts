@@ -1,28 +1,18 @@
 // Remembers in the browser which challenges a reader has won, and where to continue.
 
-import { writeStorage, readStorage } from './storage.ts';
-
-/** Returns an empty object if the stored value is missing or damaged. */
-function read(key: string): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(readStorage(key) ?? '{}');
-    return typeof value === 'object' ? { ...value } : {};
-  } catch {
-    return {};
-  }
-}
+import { writeStorage, readStoredObject } from './storage.ts';
 
 const write = (key: string, value: object) => void writeStorage(key, JSON.stringify(value));
 
 /** The fewest moves with which the reader has won a challenge. */
 export function readFewestMoves(challenge: string): number | undefined {
-  const moves = read('won')[challenge];
+  const moves = readStoredObject('won')[challenge];
   return typeof moves === 'number' ? moves : undefined;
 }
 
 export const saveChallengeWin = (challenge: string, moves: number): void =>
   write('won', {
-    ...read('won'),
+    ...readStoredObject('won'),
     [challenge]: Math.min(moves, readFewestMoves(challenge) ?? moves),
   });
 
@@ -33,6 +23,6 @@ export const savePageToContinue = (page: string, title: string): void =>
 export function readPageToContinue():
   | { readonly page: string; readonly title: string }
   | undefined {
-  const { page, title } = read('continue');
+  const { page, title } = readStoredObject('continue');
   return typeof page === 'string' && typeof title === 'string' ? { page, title } : undefined;
 }

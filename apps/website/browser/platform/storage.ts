@@ -15,6 +15,16 @@ export function readStorage(key: string, area: Area = 'localStorage'): string | 
   }
 }
 
+/** Returns an empty object if the stored JSON is missing or damaged. */
+export function readStoredObject(key: string): Readonly<Record<string, unknown>> {
+  try {
+    const value: unknown = JSON.parse(readStorage(key) ?? '{}');
+    return typeof value === 'object' ? { ...value } : {};
+  } catch {
+    return {};
+  }
+}
+
 /** False if the browser refuses, or has no room left. */
 export function writeStorage(key: string, text: string, area: Area = 'localStorage'): boolean {
   try {
@@ -28,7 +38,7 @@ export function writeStorage(key: string, text: string, area: Area = 'localStora
 /** False if the browser refuses. */
 export function removeFromStorage(key: string): boolean {
   try {
-    localStorage.removeItem(key);
+    window.localStorage.removeItem(key);
     return true;
   } catch {
     return false;

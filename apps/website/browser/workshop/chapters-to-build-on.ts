@@ -21,11 +21,14 @@ export interface EarlierExerciseFiles {
 }
 
 /** What a verdict calls the exercise in the editor. Earlier exercises go by their paths. */
-export const editorFileName = 'exercise.ts';
+export const editorFileNames = { chapter: 'exercise.ts', capstone: 'raft.ts' } as const;
+
+export const isEditorFile = (file: string | undefined): boolean =>
+  file === editorFileNames.chapter || file === editorFileNames.capstone;
 
 /** Marks compiler errors or excerpts of code as belonging to the exercise in the editor. */
 export const attributeToEditorFile = <Each extends object>(all: readonly Each[]) =>
-  all.map((each) => ({ ...each, file: editorFileName }));
+  all.map((each) => ({ ...each, file: editorFileNames.chapter }));
 
 /** Lists the chapters on which a chapter builds. The capstone builds on none. */
 export const listEarlierChapters = (chapter: Chapter): Chapter[] =>
@@ -39,7 +42,7 @@ export function buildSourceWithEarlierExercises(
   const openPath = exerciseFile(chapter);
   const findFile = (modulePath: string) => {
     const name = `${modulePath}.ts`;
-    if (name === openPath) return { name: editorFileName, text };
+    if (name === openPath) return { name: editorFileNames.chapter, text };
     const projectText = files[name];
     return projectText === undefined
       ? undefined

@@ -48,6 +48,7 @@ interface NextChapterJob {
 
 export class EditorChecker {
   readonly data: Promise<ExerciseData>;
+  private readonly assignments: readonly Assignment[];
   private progress: Progress;
   /** The milestone that has most recently passed every test, as have all before it. */
   private lastFlawless: Assignment | undefined;
@@ -58,6 +59,7 @@ export class EditorChecker {
   private readonly crossChapterGrader: CrossChapterGrader;
 
   constructor(assignments: readonly [Assignment, ...Assignment[]], exercisePath: string) {
+    this.assignments = assignments;
     this.progress = { pending: assignments, begun: undefined };
     this.compiler = new WorkerClient(startWorker('types'));
     this.pool = new GradingWorkerPool(() => startWorker('grading-worker'));
@@ -105,12 +107,19 @@ export class EditorChecker {
     let verdict: JudgedVerdict;
     try {
       verdict = await this.gradeAssignments(check, nextChapterJob);
+      verdict = await this.addDroppedMilestones(verdict, check);
       verdict = await this.addNextChapterResult(verdict, check, nextChapterJob);
     } finally {
       // If a test has failed, nobody waits for a job that has started early.
       nextChapterJob.cancel();
     }
     return this.addEarlierExercisesResult(verdict, assignment, check);
+  }
+
+  /** Ends the workers. Call this only while no check is running. */
+  stop(): void {
+    this.compiler.stop();
+    this.pool.stop();
   }
 
   /** Makes later verdicts report the failures of this milestone, too. */
@@ -170,6 +179,36 @@ export class EditorChecker {
       assignment = next;
       later = rest;
     }
+  }
+
+  /**
+   * A check starts at the milestone that the student works on. If the code does not reach that one,
+   * it may have lost earlier ones, too. So this goes back until it finds one that is reached.
+   */
+  private async addDroppedMilestones(verdict: JudgedVerdict, check: Check): Promise<JudgedVerdict> {
+    const { text, compiled, signal, report } = check;
+    let [unreached] = verdict.stages;
+    if (!unreached || unreached.isReached) return verdict;
+
+    const dropped = this.assignments.slice(0, this.assignments.indexOf(unreached.assignment));
+    if (dropped.length === 0) return verdict;
+    report(verdict);
+
+    const options = { text, compiled, signal, later: [], passedRuns: [] };
+    for (const milestone of dropped.toReversed()) {
+      const grading = await this.assignmentGrader.grade(milestone, {
+        ...options,
+        onPartialResult: () => undefined,
+      });
+      if (grading.isReached) {
+        return { ...verdict, grading: unreached, stages: [grading, unreached] };
+      }
+
+      // The next check starts at the milestone that is lost.
+      unreached = grading;
+      this.progress = { ...this.progress, pending: [milestone, ...this.progress.pending] };
+    }
+    return { ...verdict, grading: unreached, stages: [unreached] };
   }
 
   private createNextChapterJob(assignment: Assignment, { text, signal }: Check): NextChapterJob {

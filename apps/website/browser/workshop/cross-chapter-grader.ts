@@ -25,7 +25,7 @@ import type { BrowserBundle } from './bundler.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 import { listEarlierChapters, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import { exerciseStorageKey } from './exercise-files.ts';
+import { exerciseStorageKey } from '../platform/exercise-results.ts';
 import { fetchExerciseData } from './fetch-data.ts';
 import type { GradingWorkerPool } from './grading-worker-pool.ts';
 import type { GradingFailure } from './grading-failure.ts';

@@ -19,8 +19,6 @@ const capstone = 'capstone';
 
 export const exerciseNames: readonly string[] = [...chapters.map(({ name }) => name), capstone];
 
-export const exerciseStorageKey = (exercise: string): string => `exercise:${exercise}`;
-
 export const formatExerciseTitle = (exercise: string): string =>
   exercise === capstone ? 'the capstone' : `chapter ${parseChapterNumber(exercise)}`;
 

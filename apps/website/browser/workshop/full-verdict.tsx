@@ -21,7 +21,7 @@ export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
       <summary class="quiet">The full verdict, with the answer</summary>
       {isOpen && (
         <>
-          <p>{renderInlineCode(fullText)}</p>
+          <p class="full-text">{renderInlineCode(fullText)}</p>
           {worst !== undefined && <p>Another run fails, too: {renderInlineCode(worst)}</p>}
           {harmPage !== undefined && (
             <p>

@@ -27,6 +27,11 @@ export class GradingWorkerPool {
       .catch(() => undefined);
   }
 
+  /** Ends the workers. Call this only once every request has been answered or canceled. */
+  stop(): void {
+    for (const worker of this.idle.splice(0)) worker.stop();
+  }
+
   /** The signal cancels the work, and then this throws. A smoke test may answer undefined. */
   async judge<Answer extends GradingResponse | undefined = GradingResponse>(
     request: GradingRequest,

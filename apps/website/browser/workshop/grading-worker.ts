@@ -3,6 +3,7 @@
 // worst failure, and build the response. An "attack" is a short script that tests one rule, and a
 // "run" is a simulation of a cluster.
 
+import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { isReached } from '../../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
@@ -26,7 +27,7 @@ import { hasThrown } from '../../../../lib/grader/diagnose/throw-stack.ts';
 import type { SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
-import { editorFileName, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
+import { editorFileNames, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
 import type { GradingFailure } from './grading-failure.ts';
 import { describeFailure } from './grading-failure.ts';
 
@@ -120,7 +121,9 @@ function createJob(request: GradingRequest): Job {
 
 function buildSource({ earlier, text }: GradingRequest, assignment: Assignment) {
   if (earlier) return buildSourceWithEarlierExercises(earlier, assignment, text);
-  return { file: editorFileName, text };
+
+  const isChapter = gradedChapters.includes(assignment);
+  return { file: editorFileNames[isChapter ? 'chapter' : 'capstone'], text };
 }
 
 async function playAttacks({ request, assignment }: Job) {

@@ -6,7 +6,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { DecorationSet } from '@codemirror/view';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import type { Problem, ShownCode } from '../../../../lib/exercise/problem.ts';
-import { editorFileName } from './chapters-to-build-on.ts';
+import { isEditorFile } from './chapters-to-build-on.ts';
 
 export interface EditorMarks {
   readonly lines: readonly number[];
@@ -17,11 +17,11 @@ export interface EditorMarks {
 
 /** The code of a problem that is in the editor, the likeliest excerpt first. */
 export const listCodeInEditor = ({ code }: Problem): ShownCode[] =>
-  code.filter(({ file }) => file === editorFileName);
+  code.filter(({ file }) => isEditorFile(file));
 
 /** The values belong to the likeliest excerpt, which may be in another file. */
 export const hasValuesInEditor = ({ code, facts }: Problem): boolean =>
-  facts.length > 0 && code[0]?.file === editorFileName;
+  facts.length > 0 && isEditorFile(code[0]?.file);
 
 /** Returns the line that is known to be at fault, or else the student's executable lines. */
 export function listSuspectLines(code: ShownCode): number[] {

@@ -7,16 +7,22 @@ import { renderInlineCode } from '../panels/inline-code.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 import { DownloadReminder } from './toolbar.tsx';
 import type { GradingState } from './grading-state.ts';
+import { countReachedMilestones } from './workshop-verdict.ts';
 
 interface Props {
-  /** The results of the graded milestones. The milestones before them have passed. */
+  /** The results of the milestones that the latest check has graded. */
   readonly stages: readonly GradingState[];
+  /** The code in the editor. `stages` may be the results of an earlier version. */
+  readonly text: string;
   /** Makes a milestone the subject of the verdict. */
   readonly show: (stage: GradingState) => void;
 }
 
-export function MilestonesPanel({ stages, show }: Props) {
-  const reachedCount = countReached(stages);
+export function MilestonesPanel({ stages, text, show }: Props) {
+  const currentPosition = findCurrentPosition(stages);
+  const reachedCount = countReachedMilestones(stages.filter((stage) => stage.text === text));
+  // Until the check confirms each milestone before the current one, the count is unknown.
+  const isCountKnown = stages[0]?.text === text && reachedCount === currentPosition;
   const failing = stages.filter(({ failed }) => failed);
 
   const renderFailureLink = (name: string) => {
@@ -43,20 +49,21 @@ export function MilestonesPanel({ stages, show }: Props) {
       <header class="rule">
         <h2>Raft from a blank file</h2>
         <p class="quiet">
-          Capstone · {reachedCount} of {milestones.length} milestones
+          Capstone · {isCountKnown && `${reachedCount} of `}
+          {milestones.length} milestones
         </p>
         <ol class="milestones">
           {milestones.map(({ name, title, adds }, position) => (
             <li
               key={name}
-              class={position > reachedCount ? 'quiet' : ''}
-              aria-current={position === reachedCount}
+              class={position > currentPosition ? 'quiet' : ''}
+              aria-current={position === currentPosition}
             >
               <b>
                 {title}
                 {position < reachedCount && ' ✓'}
               </b>{' '}
-              {position === reachedCount && <span>{adds}</span>}
+              {position === currentPosition && <span>{adds}</span>}
               {renderFailureLink(name)}
             </li>
           ))}
@@ -80,7 +87,8 @@ export function MilestonesPanel({ stages, show }: Props) {
   );
 }
 
-function countReached(stages: readonly GradingState[]): number {
+/** Finds the milestone to work on, which stays the same while an edit is being checked. */
+function findCurrentPosition(stages: readonly GradingState[]): number {
   const last = stages.at(-1);
   if (!last) return 0;
 

@@ -8,7 +8,7 @@ import {
   removeFromStorage,
   writeStorage,
 } from '../platform/storage.ts';
-import { exerciseStorageKey } from './exercise-files.ts';
+import { exerciseStorageKey } from '../platform/exercise-results.ts';
 import { mergeEdits } from './text-changes.ts';
 
 export class SavedExercise {

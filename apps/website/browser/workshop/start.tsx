@@ -9,25 +9,16 @@
 // 5. toolbar.tsx downloads and loads a student's work.
 
 import { render } from 'preact';
-import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
-import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts';
+import { lookUpExercise } from './saved-results.ts';
 import { Workshop } from './workshop.tsx';
 
 const listing = document.querySelector('main pre');
 // The search box names the page's exercise: a chapter, or `capstone`.
 const name = document.querySelector<HTMLElement>('#search')?.dataset.chapter;
-const chapter = chapters.find((each) => each.name === name);
-// The capstone is no chapter, and is graded against one milestone after another.
-const [first, ...later] = chapter ? [chapter] : milestones;
 
-if (listing && name && first) {
+if (listing && name) {
   const container = document.createElement('div');
   const blankText = listing.textContent;
-  const file = chapter ? exerciseFile(chapter) : capstoneStarter;
   listing.replaceWith(container);
-  render(
-    <Workshop name={name} file={file} assignments={[first, ...later]} blankText={blankText} />,
-    container,
-  );
+  render(<Workshop name={name} {...lookUpExercise(name)} blankText={blankText} />, container);
 }

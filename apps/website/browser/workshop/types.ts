@@ -3,6 +3,7 @@
 // program, the rules of our reference solution replace the rules that still have a todo.
 
 import ts from 'typescript';
+import { capstoneStarter } from '../../../../lib/chapter/files.ts';
 import type {
   ExerciseTexts,
   SourceText,
@@ -14,7 +15,7 @@ import { findUnknownFields } from '../../../../lib/type-check/advice/unknown-fie
 import type { Completion } from './completions.ts';
 import { listCompletionsAt, collectIdentifiers } from './completions.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
-import { editorFileName } from './chapters-to-build-on.ts';
+import { editorFileNames } from './chapters-to-build-on.ts';
 import type { BrowserBundle } from './bundler.ts';
 import { bundleExercise, fillTodosIfAny } from './bundler.ts';
 
@@ -61,6 +62,9 @@ let version = 0;
 
 const exercisePath = () => `/${solution.file}`;
 
+const editorFileName = () =>
+  editorFileNames[solution.file === capstoneStarter ? 'capstone' : 'chapter'];
+
 const service = ts.createLanguageService({
   getCompilationSettings: () => options,
   getScriptFileNames: () => [exercisePath(), '/globals.d.ts'],
@@ -93,7 +97,7 @@ function check(text: string): CompiledExercise {
   }
 
   const withoutEarlier = { carried: [], files };
-  const asWritten = { name: editorFileName, written: text, text };
+  const asWritten = { name: editorFileName(), written: text, text };
   const filledIn = fillAndBundle(text, withoutEarlier).program;
   return { compilerErrors, filledIn, ...bundleExercise(solution.file, asWritten, withoutEarlier) };
 }
@@ -104,7 +108,7 @@ function fillAndBundle(
   path = solution.file,
 ): BrowserBundle {
   const text = fillTodosIfAny(written, solution);
-  return bundleExercise(path, { name: editorFileName, written, text }, earlier);
+  return bundleExercise(path, { name: editorFileName(), written, text }, earlier);
 }
 
 function complete(text: string, offset: number): readonly Completion[] {

@@ -9,7 +9,7 @@ import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { EditorChecker } from './checker.ts';
 import { listEarlierChapters } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
-import { exerciseStorageKey } from './exercise-files.ts';
+import { exerciseStorageKey } from '../platform/exercise-results.ts';
 
 export const typingPauseMs = 400;
 
@@ -21,7 +21,7 @@ interface Options {
   /** The type errors are known before any verdict. */
   readonly onCompiled: (compilerErrors: readonly ExplainedCompilerError[]) => void;
   /** Receives each preliminary verdict, and then the final one. */
-  readonly onVerdict: (verdict: WorkshopVerdict) => void;
+  readonly onVerdict: (verdict: WorkshopVerdict, isFinal: boolean) => void;
 }
 
 export function useExerciseCheck(options: Options) {
@@ -40,8 +40,8 @@ export function useExerciseCheck(options: Options) {
     let timer: number | undefined;
 
     const runCheck = async (text: string, { signal }: AbortController) => {
-      const report = (next: WorkshopVerdict) => {
-        if (!signal.aborted) latestOptions.current.onVerdict(next);
+      const report = (next: WorkshopVerdict, isLast = false) => {
+        if (!signal.aborted) latestOptions.current.onVerdict(next, isLast);
       };
 
       let compilerErrors: readonly ExplainedCompilerError[] = [];
@@ -50,10 +50,10 @@ export function useExerciseCheck(options: Options) {
         if (signal.aborted) return;
         compilerErrors = compiled.compilerErrors;
         latestOptions.current.onCompiled(compilerErrors);
-        report(await checker.judge({ text, compiled, signal, report }));
+        report(await checker.judge({ text, compiled, signal, report }), true);
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        report({ kind: 'error', message, compilerErrors });
+        report({ kind: 'error', message, compilerErrors }, true);
       }
       if (!signal.aborted) setFinal(true);
     };

@@ -3,6 +3,7 @@
 // chapter, or the capstone's milestones in order. A milestone is "reached" once the code passes its
 // safety test, even if lesser tests fail, and only then is the next milestone graded.
 
+import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Authorship } from '../../../../lib/exercise/authorship.ts';
@@ -51,6 +52,12 @@ export type WorkshopVerdict = { readonly compilerErrors: readonly ExplainedCompi
 
 export type JudgedVerdict = Extract<WorkshopVerdict, { kind: 'judged' }>;
 
+/** Whether the check on the student's earlier exercises has failed, or could not be made. */
+export function hasTroubleWithEarlierExercises({ withEarlierExercises: result }: JudgedVerdict) {
+  if (result?.kind === 'judged') return result.problem !== undefined;
+  return result?.kind === 'error';
+}
+
 /** How far a student has come through the assignments. */
 export interface Progress {
   /** The assignments to grade, in order. */
@@ -67,6 +74,12 @@ export function isBegun(assignment: Assignment, { pending, begun }: Progress): b
 
 export const isSolved = (grading: GradingState): boolean =>
   computeExerciseStatus(buildGradingFacts(grading)).kind === 'solved';
+
+/** A milestone demands all that its predecessors do, so the last reached one vouches for them. */
+export function countReachedMilestones(stages: readonly GradingState[]): number {
+  const lastReached = stages.findLast(({ isReached }) => isReached);
+  return lastReached ? milestones.indexOf(lastReached.assignment) + 1 : 0;
+}
 
 /** Sums up the `latest` result, and those of the assignments that were `reached` before it. */
 export function buildJudgedVerdict(

@@ -349,3 +349,13 @@ export async function tabTo(page: Page, name: string, key = 'Tab'): Promise<void
   }
   throw new Error(`Tab never leads to ${name}`);
 }
+
+/** The chapters that the list of lessons marks as solved. */
+export async function readSolvedChapters(page: Page): Promise<string[]> {
+  return page.evaluate(`{
+    const lessons = document.querySelector('#chapters');
+    lessons.showPopover();
+    lessons.hidePopover();
+    [...lessons.querySelectorAll('a.won')].map((link) => link.dataset.chapter);
+  }`);
+}

@@ -5,17 +5,7 @@ import {
   readFewestMoves,
   saveChallengeWin,
 } from '../../../../../apps/website/browser/platform/progress.ts';
-
-/** Provides a `window` with an empty `localStorage` until the test ends. */
-function fakeLocalStorage(t) {
-  const items = new Map();
-  const localStorage = {
-    getItem: (key) => items.get(key),
-    setItem: (key, text) => items.set(key, text),
-  };
-  Object.defineProperty(globalThis, 'window', { value: { localStorage }, configurable: true });
-  t.teardown(() => delete globalThis.window);
-}
+import { fakeLocalStorage } from './fake-storage.ts';
 
 test('only a win with fewer moves replaces the best one', (t) => {
   fakeLocalStorage(t);

@@ -8,7 +8,15 @@ import {
   nodeAfter,
   withoutTypeCheck,
 } from '../../../../chapters/capstone/partial.ts';
-import { waitForPart, pressButton, verdictOf, visit, replaceEditorText } from '../in-browser.ts';
+import {
+  waitForCheck,
+  waitForPart,
+  pressButton,
+  verdictOf,
+  stay,
+  visit,
+  replaceEditorText,
+} from '../in-browser.ts';
 import { breaksContract } from '../../../../phrases.ts';
 
 const solved = /Solved/;
@@ -32,15 +40,33 @@ visit(
     const verdict = await success.innerText();
     t.doesNotMatch(verdict, breaksContract);
     t.doesNotMatch(verdict, solved);
-    t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+    await waitForCheck(page);
+    t.match(await page.evaluate(`localStorage['result:capstone']`), /"isSolved":false/);
 
     await pressButton(success, 'Next milestone: Replicate');
     await waitForPart(page.locator('aside h2', { hasText: 'needs the field log' }));
 
     t.ok(await leader.isVisible(), 'the same cluster runs on');
-    t.ok(await page.getByText('1 of 5 milestones').isVisible());
+    await waitForPart(page.getByText('1 of 5 milestones'));
   },
 );
+
+// The node has reached Elect, and the student has begun Replicate.
+stay('a reset takes the reached milestone away, and Undo earns it again', async (t, _, page) => {
+  const milestones = page.locator('.milestones');
+  page.once('dialog', (dialog) => dialog.accept());
+
+  await pressButton(page, 'Reset the code');
+  await waitForPart(page.getByText('0 of 5 milestones'));
+
+  t.equal(await milestones.locator('[aria-current=true] b').innerText(), 'Elect');
+  t.doesNotMatch(await milestones.innerText(), /✓/);
+
+  await page.locator('.cm-content').press('ControlOrMeta+z');
+  await waitForPart(page.getByText('1 of 5 milestones'));
+
+  t.match(await milestones.innerText(), /Elect ✓/);
+});
 
 visit(
   'a student gets from the blank file to the last milestone',

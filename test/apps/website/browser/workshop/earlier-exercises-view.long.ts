@@ -16,6 +16,7 @@ import {
   sliderOf,
   stay,
   readShownStep,
+  readSolvedChapters,
   visit,
   replaceEditorText,
 } from '../in-browser.ts';
@@ -25,8 +26,6 @@ const solutionOf = (name: string) => solutionText(chapterNamed(name));
 
 /** The part of the verdict that is about the student's chapters together. */
 const yourRaftIn = (page: Page) => page.getByRole('group', { name: 'Your Raft' });
-
-const readSolvedChapters = (page: Page) => page.evaluate(`localStorage.getItem('solved')`);
 
 /** Saves the earlier work, solves the open chapter, and returns the text of "Your Raft". */
 async function solveWithEarlierWork(page: Page, openChapter: string, work: Record<string, string>) {
@@ -112,7 +111,7 @@ stay("if the next chapter's data is damaged, this one is not solved", async (t, 
   await replaceEditorText(page, solutionOf('04-replication'));
 
   await waitForVerdict(page, /JSON/); // The verdict shows the parser's error.
-  t.equal(await readSolvedChapters(page), null);
+  t.deepEqual(await readSolvedChapters(page), []);
   await page.unroute(nextChapterData);
 });
 
@@ -137,7 +136,7 @@ stay(
       report,
       /chapter 1, which you haven't written.*todos in chapter 3.*chapter 2, because the current chapter can't/,
     );
-    t.equal(await readSolvedChapters(page), '04-replication');
+    t.deepEqual(await readSolvedChapters(page), ['04-replication']);
   },
 );
 
@@ -190,7 +189,9 @@ for (const { fault, condition, checksHint } of earlierMistakes) {
       const report = await solveWithEarlierWork(page, '03-voting', { '02-terms': chapter2 });
 
       t.match(report, /still counts as solved, but a run fails/);
-      t.equal(await readSolvedChapters(page), '03-voting');
+      t.deepEqual(await readSolvedChapters(page), ['03-voting']);
+      t.match(await page.locator('aside h2').innerText(), /^Solved, on top of our earlier/);
+      t.equal(await page.locator('aside.passes').count(), 0, 'the verdict is not green');
       t.ok(await page.getByRole('link', { name: 'On to chapter 4' }).isVisible());
 
       if (checksHint) {

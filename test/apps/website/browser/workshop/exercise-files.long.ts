@@ -10,6 +10,7 @@ import { createEmptyFolder } from '../../../database/folders.ts';
 import {
   waitForCheck,
   openEditorInNewTab,
+  readSolvedChapters,
   verdictOf,
   visit,
   replaceEditorText,
@@ -118,6 +119,17 @@ visit(
     await loadWork(page, zip, 'Loaded chapter 1, chapter 3, and chapter 4.');
     for (const [chapter, text] of work) t.equal(await readSavedText(page, chapter), text);
     t.equal(await readFinalVerdict(page), rolesVerdict);
+
+    // The loaded code has earned its results again, and a reset takes one away.
+    await page.locator('.news', { hasNotText: 'Checking' }).waitFor({ timeout: 300_000 });
+    t.deepEqual(await readSolvedChapters(page), [roles.name, replication.name]);
+    page.once('dialog', (dialog) => dialog.accept());
+    await page.getByRole('button', { name: 'Reset the code' }).click();
+    t.deepEqual(await readSolvedChapters(page), [replication.name]);
+
+    await page.goto(`${address}index.html`);
+    const marks = await page.locator('.cards .progress').allTextContents();
+    t.deepEqual(marks.slice(0, 5), ['', '', ' ✎ started', ' ✓ solved', '']);
   },
 );
 

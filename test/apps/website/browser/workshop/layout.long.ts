@@ -14,6 +14,7 @@ import {
   screens,
   stay,
   verdictOf,
+  readSolvedChapters,
   visit,
   replaceEditorText,
 } from '../in-browser.ts';
@@ -94,8 +95,8 @@ stay(
     t.equal(await page.locator('.attack-progress').innerText(), progressBefore);
     const storage = await page.evaluate('({ ...localStorage })');
     t.deepEqual(
-      [storage[`exercise:${replication.name}`], storage.solved],
-      [savedWork, undefined],
+      [storage[`exercise:${replication.name}`], await readSolvedChapters(page)],
+      [savedWork, []],
       'the saved code is unchanged, and no chapter is solved',
     );
   },

@@ -25,6 +25,7 @@ import {
   waitForVerdict,
   stay,
   readShownStep,
+  readSolvedChapters,
   verdictOf,
   visit,
   replaceEditorText,
@@ -61,7 +62,6 @@ const withoutHeartbeatTimer = rolesSolution.replace(
 
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
-const readSolvedChapters = (page: Page) => page.evaluate(`localStorage.getItem('solved')`);
 const addressOf = async (link: Locator) =>
   new URL((await link.getAttribute('href')) ?? '', link.page().url()).href;
 
@@ -193,6 +193,18 @@ stay('Ctrl+S closes the list of completions', async (t, _, page) => {
   t.equal(await list.count(), 0);
 });
 
+// The cursor is still at the end of `me.role`.
+stay('the list of completions closes once the name is typed out', async (t, _, page) => {
+  const list = page.locator('.cm-tooltip-autocomplete');
+  await page.keyboard.type('; me.rol');
+  await list.waitFor();
+
+  await page.keyboard.type('e');
+
+  await list.waitFor({ state: 'detached' });
+  t.equal(await list.count(), 0);
+});
+
 // From here to the next `visit`, the tests need only the open workshop of chapter 1.
 
 stay(
@@ -218,7 +230,7 @@ stay(
     await replaceEditorText(page, misspelled);
     await waitForVerdict(page, 'No run has failed. Fix the code above first.');
     await page.getByText('Not solved yet').waitFor({ state: 'attached' });
-    t.equal(await readSolvedChapters(page), null);
+    t.deepEqual(await readSolvedChapters(page), []);
     t.equal(await page.locator('.cm-lintRange-error').count(), 1);
 
     await replaceEditorText(page, maybeUndefined);
@@ -524,7 +536,7 @@ stay('a solved exercise is remembered, and leads on to the next chapter', async 
   t.equal(await page.locator('.dots .passes').count(), 7);
   await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
   t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
-  t.equal(await readSolvedChapters(page), '03-voting');
+  t.deepEqual(await readSolvedChapters(page), ['03-voting']);
 
   await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
   await page.waitForURL('**/04-replication/index.html');
