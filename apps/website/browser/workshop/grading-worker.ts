@@ -122,7 +122,7 @@ function createJob(request: GradingRequest): Job {
 function buildSource({ earlier, text }: GradingRequest, assignment: Assignment) {
   if (earlier) return buildSourceWithEarlierExercises(earlier, assignment, text);
 
-  const isChapter = gradedChapters.includes(assignment);
+  const isChapter = gradedChapters.some(({ name }) => name === assignment.name);
   return { file: editorFileNames[isChapter ? 'chapter' : 'capstone'], text };
 }
 

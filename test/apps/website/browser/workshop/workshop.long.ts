@@ -193,9 +193,10 @@ stay('Ctrl+S closes the list of completions', async (t, _, page) => {
   t.equal(await list.count(), 0);
 });
 
-// The cursor is still at the end of `me.role`.
+// The cursor is still in the line with `me.role`.
 stay('the list of completions closes once the name is typed out', async (t, _, page) => {
   const list = page.locator('.cm-tooltip-autocomplete');
+  await page.keyboard.press('End');
   await page.keyboard.type('; me.rol');
   await list.waitFor();
 
