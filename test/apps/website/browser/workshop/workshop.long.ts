@@ -193,11 +193,12 @@ stay('Ctrl+S closes the list of completions', async (t, _, page) => {
   t.equal(await list.count(), 0);
 });
 
-// The cursor is still in the line with `me.role`.
+// The cursor is still in the line that ends with `me.role,`.
 stay('the list of completions closes once the name is typed out', async (t, _, page) => {
   const list = page.locator('.cm-tooltip-autocomplete');
   await page.keyboard.press('End');
-  await page.keyboard.type('; me.rol');
+  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.type(' && me.rol');
   await list.waitFor();
 
   await page.keyboard.type('e');
