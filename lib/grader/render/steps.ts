@@ -18,6 +18,7 @@ const minColumnsOfText = 24;
  * Takes steps with the most important first, and shows those that fit, in the order of the run.
  * A step that does not fit is left out entirely, because half of a value would mislead. So is
  * a step that does not fit together with the crashes that separate it from its node's other steps.
+ * Those crashes stay if they fit, because the verdict may still cite the values of that step.
  */
 export function layOutSteps(
   steps: readonly ToldStep[],
@@ -26,10 +27,14 @@ export function layOutSteps(
 ): string[] {
   // Space is tight if even the marked steps alone don't fit with all of their parts.
   const isTight = alignSteps(selectMarked(steps), columns, { isTight: false }).length > rows;
+  const fits = (shown: readonly ToldStep[]) =>
+    alignSteps(shown, columns, { isTight }).length <= rows;
+
   let kept: ToldStep[] = [];
   for (const step of steps) {
     const extended = withCrashesBetween([...kept, step], steps);
-    if (alignSteps(extended, columns, { isTight }).length <= rows) kept = extended;
+    const onlyItsCrashes = extended.filter((other) => other !== step);
+    kept = [extended, onlyItsCrashes].find(fits) ?? kept;
   }
   return alignSteps(kept, columns, { isTight });
 }

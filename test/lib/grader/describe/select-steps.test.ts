@@ -427,3 +427,22 @@ test('a listing of any size has each crash and restart between two steps of a no
   }
   t.end();
 });
+
+test('a crash is listed even if the cited step before it is too long to be shown', (t) => {
+  const stepOfA = (step, labels, more = {}) => {
+    const rows = labels.map((label) => ({ label, parts: [] }));
+    return { step, node: 'A', rows, isInFull: false, isSuspect: false, ...more };
+  };
+  const byImportance = [
+    stepOfA(5, ['answers'], { isSuspect: true }),
+    stepOfA(1, ['commits', 'applies', 'answers']),
+    stepOfA(4, ['wins']),
+    stepOfA(2, ['crash'], { isCrashOrRestart: true }),
+    stepOfA(3, ['restart'], { isCrashOrRestart: true }),
+  ];
+
+  const rows = layOutSteps(byImportance, 80, 3);
+
+  t.deepEqual(rows, ['  2  A  crash', '  3  A  restart', '▶ 5  A  answers']);
+  t.end();
+});
