@@ -47,7 +47,7 @@ export interface InteractiveRun {
 export interface Continuation {
   /** The step at which the reader's last move ended. */
   readonly movedAt: number;
-  /** Adds up to this many steps. It stops early if nothing is due, or if a node throws. */
+  /** Adds up to this many steps. It stops early if nothing is due, or if a step fails. */
   readonly play: (steps: number) => {
     /** The longer run. */
     readonly interactive: InteractiveRun;
@@ -233,7 +233,7 @@ function buildTakenOverRun(
   };
 }
 
-/** Plays whatever is due. If a node throws, it stops, and returns a sentence about the error. */
+/** Plays whatever is due. If a step fails, it stops, and returns a sentence about the error. */
 function playUntilStep(live: Run, lastStep: number): string | undefined {
   while (live.steps < lastStep) {
     const act = nextAct(live.cluster, live.random);
@@ -241,7 +241,7 @@ function playUntilStep(live: Run, lastStep: number): string | undefined {
 
     // The sentence must fit on one line, so control characters become spaces.
     const { node, error } = live.act(act);
-    if (error !== undefined) return `${node} throws: ${error.replace(/\p{Cc}+/gu, ' ')}`;
+    if (error !== undefined) return `${node} fails: ${error.replace(/\p{Cc}+/gu, ' ')}`;
   }
   return undefined;
 }

@@ -7,6 +7,7 @@ import type { Violation } from '../../checks/property.ts';
 import { describeViolationFacts } from '../../checks/property.ts';
 import { linkKey } from '../../cluster/network.ts';
 import { electionTimeoutRangeMs } from '../../cluster/random.ts';
+import { nodeError } from '../../cluster/run.ts';
 import type { World } from '../../cluster/world.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
 import type { Shows, Trace } from '../../trace/trace.ts';
@@ -205,6 +206,11 @@ export function markViolation(
   return moments.map((moment) => {
     if (moment.step < later.step) return moment;
     const { answers = [], ...shown } = contradictionAt(moment);
-    return { ...moment, contradiction: { ...shown, answers: [...answers, ...wrongAnswers] } };
+    const contradiction = { ...shown, answers: [...answers, ...wrongAnswers] };
+
+    const hasFailed = property === nodeError && moment.step === later.step;
+    const error = hasFailed ? { error: later.says } : {};
+    const lastStep = moment.lastStep && { ...moment.lastStep, ...error };
+    return { ...moment, lastStep, contradiction };
   });
 }

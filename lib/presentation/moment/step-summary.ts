@@ -13,6 +13,8 @@ import type { EffectRecord } from '../../trace/trace.ts';
  */
 export type StepSummary = Pick<Step, 'act' | 'node' | 'event' | 'fired' | 'disk' | 'prologue'> & {
   readonly effects?: readonly (Effect | EffectRecord)[];
+  /** Why the node failed in this step. For a trace, `markViolation` fills this in. */
+  readonly error?: Step['error'];
 };
 
 /** Reads a field that may be missing, from a value that may not be an object. */

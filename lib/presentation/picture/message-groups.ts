@@ -351,6 +351,7 @@ function wasIgnored(
   isAwaited: boolean,
 ): boolean {
   const { to } = message;
+  if (lastStep?.error !== undefined) return false;
   if (lastStep?.effects?.length || world.down.has(to)) return false;
   if (JSON.stringify(before.states[to]) !== JSON.stringify(world.states[to])) return false;
   if (!isReply(message)) return true;

@@ -113,7 +113,7 @@ export function rerunLesson(
       `It first differs from the original ${formatWhen(departure)}: ${departure.says}`,
     );
   }
-  if (thrown) sentences.push(`It throws at step ${thrown.step}: ${thrown.says}`);
+  if (thrown) sentences.push(`It fails at step ${thrown.step}: ${thrown.says}`);
   const departsWithoutError = departure !== undefined && !thrown;
   sentences.push(describeBrokenChecks(broken, trace, departsWithoutError));
   if (violates) sentences.push(`The original run in the lesson breaks “${violates}”.`);
@@ -127,7 +127,7 @@ export function rerunLesson(
   const withFindings = normalizeTrace({ ...trace, header: { ...trace.header, findings } });
   const moments = listTraceMoments(withFindings);
   const turningPoints = deriveTurningPoints(withFindings, moments);
-  const throwRemark = thrown ? ` Your code throws at step ${thrown.step}.` : '';
+  const throwRemark = thrown ? ` Your code fails at step ${thrown.step}.` : '';
   const about = `With your rules, this run first differs from the original ${formatWhen(departure)}.${throwRemark}`;
   return {
     trace: { ...trace, header: { ...header, about, turningPoints } },
@@ -153,7 +153,7 @@ function replayActs(chapter: Chapter, lesson: Trace, node: RaftNode, start: Star
       const { error, node: id } = run.attempt(act) ?? {};
       if (error === undefined) continue;
       const says = `${error.replace(/\.$/, '')}. So ${id} does nothing in this step.`;
-      exceptions.push({ step: run.steps, title: 'Your code throws', says });
+      exceptions.push({ step: run.steps, title: 'Your code fails', says });
     }
   });
   return { trace, run, violations, thrown: exceptions.at(0) };

@@ -101,8 +101,8 @@ test("the outcome of a run names the exercise's file and line that threw", async
 
   const { trace } = await loadEditedVotingRun(t, recordVote, "throw new Error('boom')");
 
-  // "It throws at step 3: boom (mine.ts:92)."
-  t.match(trace.header.outcome.says, new RegExp(`throws at step 3: boom \\(.*mine.ts:${line}\\)`));
+  // "It fails at step 3: boom (mine.ts:92)."
+  t.match(trace.header.outcome.says, new RegExp(`fails at step 3: boom \\(.*mine.ts:${line}\\)`));
 });
 
 test("a correct node is never said to differ, even in a variant's scenario", async (t) => {

@@ -149,9 +149,9 @@ test("N stops each time that a student's node throws, and shows the error in one
   const firstStop = press('N');
   const secondStop = press('N');
 
-  // The top line has "Step 2 of 2 · 10 ms", and the bottom line "B throws: not yet".
-  t.match(firstStop, /Step 2 of 2 .* B throws: not yet/);
-  t.match(secondStop, /Step 3 of 3 .* C throws: not yet/);
+  // The top line has "Step 2 of 2 · 10 ms", and the bottom line "B fails: not yet".
+  t.match(firstStop, /Step 2 of 2 .* B fails: not yet/);
+  t.match(secondStop, /Step 3 of 3 .* C fails: not yet/);
   t.end();
 });
 

@@ -8,6 +8,7 @@ import test from 'tape';
 import { listFilesRecursively } from '../../../../apps/generate/walkthroughs/files.ts';
 import { createLiveRun, playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { chapters } from '../../../../chapters/chapters.ts';
+import { nodeError } from '../../../../lib/cluster/run.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import {
   listTraceMoments,
@@ -418,6 +419,22 @@ test('a lost message is red and dashed, but a vote that arrives and is ignored i
     ['ignored', false, false],
   ]);
   t.same(describeMessageStyles(withLoss)[0], ['lost', true, true]);
+  t.end();
+});
+
+test('a message on which its receiver fails is not drawn as ignored', (t) => {
+  // The picture of step 13 shows a spare vote, which arrives in step 11 and changes nothing.
+  const trace = readStoredTrace('07-prevote/clean-pre-vote');
+  const fact = { step: 11, says: 'it fails: boom' };
+  const failure = { property: nodeError, paper: '', earlier: fact, later: fact };
+  const isIgnoredWith = (violation) => {
+    const header = { ...trace.header, violation };
+    const scene = sceneAt(buildTurningPointScenes({ ...trace, header }, {}), 13);
+    return describeMessageStyles(scene).some(([status]) => status === 'ignored');
+  };
+
+  t.ok(isIgnoredWith(undefined));
+  t.notOk(isIgnoredWith(failure));
   t.end();
 });
 
