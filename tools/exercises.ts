@@ -1,9 +1,12 @@
 // Generates up to three files for each graded chapter from its rules: the exercise (the rules with
 // gaps for the student), the finished rules (those that the exercise gets ready-made), and the bug
 // hunt (the rules with a planted bug). A student may work in this checkout, so an exercise or bug
-// hunt that differs from the generated text is never overwritten.
+// hunt that differs from the generated text is never overwritten. It also generates the checksums
+// by which `progress` recognizes an untouched exercise.
 
 import { format } from 'oxfmt';
+import { blankChecksumsFile, computeBlankChecksum } from '../apps/cli/common/blank-checksums.ts';
+import { adaptToProject } from '../apps/cli/init/init.ts';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
 import { readProjectFileIfExists } from '../apps/generate/walkthroughs/files.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
@@ -22,8 +25,7 @@ export async function generateExerciseFiles(
 ): Promise<GeneratedFiles> {
   const files = new Map<string, string>();
 
-  async function addUnlessDifferent(file: string, source: string): Promise<void> {
-    const text = await formatSource(file, source);
+  function addUnlessDifferent(file: string, text: string): void {
     const existing = readExisting(file);
     if (existing === undefined || existing === text) {
       files.set(file, text);
@@ -34,15 +36,25 @@ export async function generateExerciseFiles(
     }
   }
 
+  const blankChecksums: Record<string, string[]> = {};
   for (const chapter of gradedChapters) {
-    const exercise = generateExerciseSource(chapter, listExerciseApiEntries(chapter));
-    await addUnlessDifferent(exerciseFile(chapter), exercise);
-    await addUnlessDifferent(bugFile(chapter), generateBugHuntSource(chapter));
+    const source = generateExerciseSource(chapter, listExerciseApiEntries(chapter));
+    const blank = await formatSource(exerciseFile(chapter), source);
+    addUnlessDifferent(exerciseFile(chapter), blank);
+    blankChecksums[chapter.name] = [blank, adaptToProject(chapter, blank)].map(
+      computeBlankChecksum,
+    );
+
+    const bugHunt = await formatSource(bugFile(chapter), generateBugHuntSource(chapter));
+    addUnlessDifferent(bugFile(chapter), bugHunt);
 
     if (chapter.finished?.length) {
       const file = finishedFile(chapter);
       files.set(file, await formatSource(file, generateFinishedRulesSource(chapter)));
     }
   }
+
+  const checksumsText = JSON.stringify(blankChecksums, null, 2);
+  files.set(blankChecksumsFile, await formatSource(blankChecksumsFile, checksumsText));
   return files;
 }

@@ -5,43 +5,28 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
-import { countWrittenRules, countTodos } from '../../lib/exercise/gaps.ts';
-import { formatTypeNotes } from '../../lib/grader/report/type-notes.ts';
-import {
-  pickNextCheckingStage,
-  computeExerciseStatus,
-  triageTypeErrors,
-} from '../../lib/grader/exercise-status.ts';
-import { sanitizeLine } from '../../lib/grader/report/sanitize.ts';
-import { isPassed } from '../../lib/grader/report/report.ts';
+import { listEditedRuleFiles } from '../../lib/chapter/edited-rules.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import { listGaps } from '../../lib/exercise/gaps.ts';
 import {
   formatPageCommand,
   quoteForShell,
   formatCommand,
 } from '../../lib/terminal/format-command.ts';
 import { capstoneName, checkCapstoneProgress } from './grade/capstone.ts';
+import { isUntouchedBlank } from './common/blank-checksums.ts';
 import { resolveInProject, requireProjectPath } from './common/project.ts';
-import { gradeWithDiagnostics } from './watch/answer.ts';
-import { collectAttackResults } from './watch/attacks.ts';
-import { findExerciseBlockingError, collectExerciseFacts } from './watch/exercise.ts';
+import type { ExerciseProgress } from './progress-grading.ts';
 import { listOwnChapterCommands } from './watch/own-chapter.ts';
-import { countSurvived } from '../../lib/exercise/attack-progress.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
-import { gradeSubmission } from '../grader/grade.ts';
+import type { Course } from '../grader/course/course.ts';
 import { loadCourse } from '../grader/course/course.ts';
-import { tryInNextChapter } from '../grader/next-chapter.ts';
-import { openSubmissionAtPath, exerciseTextOf } from '../grader/submission/submissions.ts';
+import { resolveAssignmentPoints } from '../grader/course/points.ts';
 import { Workers } from '../grader/jobs/workers.ts';
 
 /** The header row in `showProgress` is aligned with these widths. */
 const columnWidths = { number: 2, written: 9, attacks: 9, tests: 11 };
-const maxMessageLength = 400;
-
-type Course = Awaited<ReturnType<typeof loadCourse>>;
-type ExerciseProgress = Awaited<ReturnType<typeof gradeExercise>>;
 
 export const command = createSubcommand(
   'progress',
@@ -84,10 +69,10 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
   const course = await loadCourse(undefined, chapters);
   let firstUnsolved: Chapter | undefined;
   for (const chapter of chapters) {
-    const progress = await gradeExercise(chapter, exercisePath(chapter.name), course, workers);
+    const progress = await checkExercise(chapter, exercisePath(chapter.name), course, workers);
     if (!progress.isSolved) firstUnsolved ??= chapter;
     process.stdout.write(`${formatRow(chapter, progress, titleWidth)}\n`);
-    printProblemOrNotes(progress);
+    for (const remark of progress.remarks) process.stdout.write(`   ${remark}\n`);
   }
 
   // The capstone is the final project. Its text is empty if there is nothing to report.
@@ -101,82 +86,52 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
   process.stdout.write(`\n${advice}\n`);
 }
 
-async function gradeExercise(chapter: Chapter, file: string, course: Course, workers: Workers) {
-  const submission = await openSubmissionAtPath(file, { chapters: [chapter] });
-  const text = exerciseTextOf(submission, chapter);
-  const ruleCounts = countWrittenRules(chapter, text);
-  const hasTodos = countTodos(text) > 0;
+async function checkExercise(
+  chapter: Chapter,
+  file: string,
+  course: Course,
+  workers: Workers,
+): Promise<ExerciseProgress> {
+  // A blank imports our own rules, so if those have been edited, only grading tells what it does.
+  if (isUntouchedBlank(chapter, file) && listEditedRuleFiles().length === 0) {
+    return buildBlankProgress(chapter, course);
+  }
 
-  // The type check is skipped for an exercise that the student hasn't begun.
-  const isUnstarted = ruleCounts.written === 0 && hasTodos;
-  const options = {
-    course,
-    workers,
-    seed: 1,
-    skipTypes: isUnstarted,
-    runs: { folder: resolveInProject('graded/runs') },
-    skipsSandbox: true,
-  };
-  const graded = await gradeWithDiagnostics({}, (listener) =>
-    gradeSubmission(submission, { ...options, ...listener }),
-  );
-  const { report, typeErrors } = graded;
-  const attacks = collectAttackResults(report);
-  const findings = { ...graded, text, attacks };
+  const { gradeExercise } = await import('./progress-grading.ts');
+  return gradeExercise(chapter, file, course, workers);
+}
 
-  // Some exercises count as solved only if they also work inside the next chapter's node. That last
-  // stage is due only if the exercise is complete and has shown no fault so far.
-  const remainingStage = 'nextChapter';
-  const isDue = pickNextCheckingStage(collectExerciseFacts(findings, remainingStage)) !== undefined;
-  const nextChapterCheck = isDue ? nextChapterCheckFor(chapter) : undefined;
-  const nextChapterFailure =
-    nextChapterCheck && (await tryInNextChapter(nextChapterCheck, submission, { workers }));
-
-  const allFindings = { ...findings, nextChapterFailure };
-  const status = computeExerciseStatus(collectExerciseFacts(allFindings));
+/** Returns what grading a blank would find: it survives no attack, and passes no test. */
+function buildBlankProgress(chapter: Chapter, course: Course): ExerciseProgress {
+  const pointsByTest = resolveAssignmentPoints([chapter], course.points).chapters.get(chapter.name);
   return {
-    isSolved: status.kind === 'solved',
-    // The status has no `problem` for a compiler error, so that error is looked up separately.
-    problem: status.problem ?? findExerciseBlockingError(allFindings)?.problem,
-    ruleCounts,
-    hasTodos,
-    attacks,
-    tests: report.tests,
-    typeErrors,
+    isSolved: false,
+    hasTodos: true,
+    rules: { written: 0, all: listGaps(chapter).length },
+    attacks: { survived: 0, all: chapter.attacks?.length ?? 0 },
+    tests: { passed: 0, all: pointsByTest?.size ?? 0 },
+    remarks: [],
   };
 }
 
 function formatRow(chapter: Chapter, progress: ExerciseProgress, titleWidth: number): string {
-  const { ruleCounts, hasTodos, attacks, tests, isSolved } = progress;
-  const passedCount = tests.filter(isPassed).length;
+  const { rules, hasTodos, attacks, tests, isSolved } = progress;
 
   // A node can work without our names for its rules, for example with a handwritten `step`. Then
   // there are no rules to count.
-  const hasCustomDesign = ruleCounts.written < ruleCounts.all && !hasTodos && passedCount > 0;
-  const writtenCell = hasCustomDesign ? '' : `${ruleCounts.written} of ${ruleCounts.all}`;
-  const attacksCell = attacks.length > 0 ? `${countSurvived(attacks)} of ${attacks.length}` : '';
+  const hasCustomDesign = rules.written < rules.all && !hasTodos && tests.passed > 0;
+  const writtenCell = hasCustomDesign ? '' : `${rules.written} of ${rules.all}`;
+  const attacksCell = attacks.all > 0 ? `${attacks.survived} of ${attacks.all}` : '';
 
   const cells = [
     `${parseChapterNumber(chapter.name)}`.padStart(columnWidths.number),
     chapter.title.padEnd(titleWidth),
     writtenCell.padStart(columnWidths.written),
     attacksCell.padStart(columnWidths.attacks),
-    `${passedCount} of ${tests.length}`.padStart(columnWidths.tests),
+    `${tests.passed} of ${tests.all}`.padStart(columnWidths.tests),
     isSolved ? '✓ solved' : '',
   ];
   return cells.join(' ').trimEnd();
-}
-
-function printProblemOrNotes({ problem, typeErrors }: ExerciseProgress): void {
-  if (problem) {
-    process.stdout.write(`   ✗ ${sanitizeLine(problem.says, maxMessageLength)}\n`);
-    return;
-  }
-
-  const maxErrorsShown = 1;
-  for (const note of formatTypeNotes(triageTypeErrors(typeErrors).notes, maxErrorsShown)) {
-    process.stdout.write(`   Note: ${sanitizeLine(note, maxMessageLength)}\n`);
-  }
 }
 
 function describeNextStep(chapter: Chapter, file: string): string {
