@@ -81,11 +81,15 @@ test('a handout is refused if its copy of the package would hold the chapter', (
   writeMarkedChapter(t, {}, join(checkout, 'chapters'));
 
   const args = ['init', 'handout', '--chapter', 'chapters/22-pings', '--from', '.'];
-  const { status, stderr } = runCliIn(checkout, args);
+  // The second attempt takes the tarball from the cache.
+  for (const isBuilt of [true, false]) {
+    const { status, stdout, stderr } = runCliIn(checkout, args);
 
-  t.equal(status, 2);
-  t.match(stderr, /has chapters\/22-pings in it/);
-  t.notOk(existsSync(join(checkout, 'handout')));
+    t.equal(stdout.includes('Building the package'), isBuilt);
+    t.equal(status, 2);
+    t.match(stderr, /has chapters\/22-pings in it/);
+    t.notOk(existsSync(join(checkout, 'handout')));
+  }
   t.end();
 });
 

@@ -1,0 +1,57 @@
+// A checkout's "fingerprint" is a hash that changes whenever `npm pack` could give another tarball.
+// The package's list of files isn't enough for that, because the website is built from sources
+// that aren't published, and copies any file that a page links to. So the fingerprint covers the
+// whole checkout, except for what is known not to matter.
+
+import { hash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** Git's data, the dependencies, and what our commands write. `npm pack` builds dist/ anew. */
+const skippedFolders = [
+  '.git',
+  'node_modules',
+  'dist',
+  'data',
+  'found',
+  'graded',
+  'raft-stress',
+  'site',
+];
+
+/** npm rewrites this list of the installed versions whenever it changes node_modules. */
+const installedVersionsFile = 'node_modules/.package-lock.json';
+
+/** `projects` names the folders at the top of the checkout that `init` has made, to be skipped. */
+export function computeCheckoutFingerprint(checkout: string, projects: readonly string[]): string {
+  const lines = [process.version];
+  const visitedFolders = new Set([realpathSync(checkout)]);
+
+  function visit(path: string): void {
+    const fullPath = join(checkout, path);
+    // An editor may leave a link that leads nowhere, as Emacs does with `.#log.ts`.
+    if (!existsSync(fullPath)) return;
+
+    const stats = statSync(fullPath);
+    if (stats.isFile()) {
+      // The time gives away an edit that was made and undone while the package was being built.
+      const contents = hash('sha256', readFileSync(fullPath));
+      lines.push(JSON.stringify([path, stats.mode, stats.mtimeMs, contents]));
+    }
+    if (!stats.isDirectory()) return;
+
+    // Links may lead to one folder twice, or in a circle.
+    const realPath = realpathSync(fullPath);
+    lines.push(JSON.stringify([path, realPath]));
+    if (visitedFolders.has(realPath)) return;
+
+    visitedFolders.add(realPath);
+    for (const name of readdirSync(fullPath).sort()) visit(join(path, name));
+  }
+
+  for (const name of readdirSync(checkout).sort()) {
+    if (!skippedFolders.includes(name) && !projects.includes(name)) visit(name);
+  }
+  visit(installedVersionsFile);
+  return hash('sha256', lines.join('\n'));
+}
