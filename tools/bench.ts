@@ -28,7 +28,8 @@ import { benchNotebook } from './bench/notebook.ts';
 import { benchStepper } from './bench/stepper.ts';
 import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
-import { benchWaits } from './bench/waits.ts';
+import type { WaitGroupName } from './bench/waits.ts';
+import { benchWaits, waitGroupNames } from './bench/waits.ts';
 import { benchWatch } from './bench/watch.ts';
 import { parseChapterArgument } from '../apps/cli/common/choose-chapter.ts';
 
@@ -118,6 +119,7 @@ interface Flags extends Partial<
   readonly virtualTime?: true;
   /** The path of a checkout to compare with, or true if the flag names none. */
   readonly waits?: true | string;
+  readonly only?: readonly WaitGroupName[];
   readonly rounds?: number;
   readonly capstones?: number;
 }
@@ -144,6 +146,11 @@ export const bench = createCommand(
     '--waits [checkout]',
     "measure only a student's longest waits, and compare them with another checkout if you pass one",
   )
+  .addOption(
+    new Option('--only <waits...>', 'measure only these parts of `--waits`')
+      .choices(waitGroupNames)
+      .implies({ waits: true }),
+  )
   .option('--watch', 'measure only how soon `watch` responds after a save')
   .option('--stepper', 'measure only how fast the stepper responds to a keypress')
   .option('--logs', 'measure only how fast questions about logs are answered')
@@ -163,7 +170,7 @@ async function runBenchmarks(flags: Flags): Promise<void> {
 
   if (waits) {
     const otherCheckout = waits === true ? undefined : resolveCheckout(waits);
-    return benchWaits(otherCheckout, rounds);
+    return benchWaits(otherCheckout, rounds, flags.only);
   }
   if (flags.capstones) return benchCapstones(flags.capstones);
   if (flags.stepper) return benchStepper(quick ? { chapterCount: 1 } : {});

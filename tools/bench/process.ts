@@ -25,7 +25,7 @@ export async function measureProcess(
   args: readonly string[],
   cwd: string,
   expectedExitCode: number,
-): Promise<ProcessCost> {
+): Promise<ProcessCost & { readonly stdout: string }> {
   const startMs = performance.now();
   const cpuBefore = readCpuSecondsOfEndedChildren();
   const child = spawn(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
@@ -46,6 +46,7 @@ export async function measureProcess(
     );
   }
   return {
+    stdout,
     seconds: (performance.now() - startMs) / 1000,
     cpuSeconds: readCpuSecondsOfEndedChildren() - cpuBefore,
     megabytes: (peakKibibytes * 1024) / 1e6,
