@@ -30,6 +30,31 @@ longTest('a step that changes nothing is explained only if it is the one to blam
   t.end();
 });
 
+test('a run in which one step floods the network is saved, but gets no diagram', (t) => {
+  const { node } = chapterNamed('01-roles');
+  const output = { folder: createEmptyFolder(t) };
+  // The node that times out sends one heartbeat to B, and repeats each of its effects.
+  const writeRunWithCopies = (copies) => {
+    const repeating = {
+      init: node.init,
+      step(before, event) {
+        const { state, effects } = node.step(before, event);
+        return { state, effects: effects.flatMap((effect) => Array(copies).fill(effect)) };
+      },
+    };
+    const trace = record(repeating, { nodes: ['A', 'B'] }, (run) => run.timeout('A'));
+    return writeRunTrace(trace, output);
+  };
+
+  const ordinary = writeRunWithCopies(3);
+  const flood = writeRunWithCopies(101);
+
+  t.match(ordinary.picture, /<svg/);
+  t.equal(flood.picture, undefined);
+  t.ok(flood.command && flood.trace, 'the stepper can still show the run');
+  t.end();
+});
+
 test('the diagram of a node that votes twice has both votes, each with its label', (t) => {
   // The correct node remembers whom it has voted for. This one doesn't.
   const forgetVote = ['self.votedFor = msg["from"]', 'pass'];
