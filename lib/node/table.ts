@@ -19,7 +19,7 @@ interface TableData {
   readonly chunks: readonly (readonly string[])[];
 }
 
-const dataByTable = new WeakMap<StringRecord, TableData>();
+const dataByTable = new WeakMap<object, TableData>();
 
 /** A plain record is converted only once, so all tables that come from it share their chunks. */
 const tableByRecord = new WeakMap<StringRecord, StringRecord>();
@@ -58,6 +58,8 @@ const withSlots = (keys: string[]) => ({
   keys,
   slots: new Map(keys.map((key, slot) => [key, slot])),
 });
+
+export const isTable = (record: object): record is StringRecord => dataByTable.has(record);
 
 /** Converts a plain record to a table. A table is returned as it is. */
 export function tableOf(record: StringRecord): StringRecord {

@@ -34,6 +34,7 @@ import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 import { resolveInProject } from '../common/project.ts';
 import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
+import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
 import { openTrace } from '../../../lib/stepper/open.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
@@ -52,6 +53,11 @@ class TraceFull extends Error {}
 
 /** These properties execute the commands on a store without limits, and compare the results. */
 const unlimitedStoreProperties = [linearizability, machineFollowsLog, answersMatchFirstExecution];
+
+/** The progress is reported after every so many steps, so a short replay reports none. */
+const stepsPerProgress = 1000;
+
+type ShowProgress = (text: string) => void;
 
 type ReplayContext = ReturnType<typeof prepareReplay>;
 
@@ -79,7 +85,7 @@ export const command = createSubcommand(
     assertReplaceable(file, 'trace');
 
     const { rules } = await loadChosenNode(flags);
-    const { problem, gap, steps, trace, sizeNotice } = replayRecords(flags.data, flags.from, rules);
+    const { problem, gap, steps, trace, sizeNotice } = replayWithProgress(flags, rules);
     if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
 
     const extent = gap === undefined ? 'all' : 'the first';
@@ -103,6 +109,15 @@ export const command = createSubcommand(
     await openTrace({ ...databaseChapter, node: limitedDatabase }, readableTrace);
   });
 
+function replayWithProgress({ data, from }: Flags, rules: RaftNode) {
+  const progress = new ProgressLine();
+  try {
+    return replayRecords(data, from, rules, (text) => progress.show(text));
+  } finally {
+    progress.clear();
+  }
+}
+
 /**
  * Replays the records in a cluster's data folder. `rules` is the reference database, or a user's
  * custom node. The result has these fields:
@@ -114,8 +129,13 @@ export const command = createSubcommand(
  *   run, or shortly before the problem if there is one. It is undefined if not even one step fits.
  * - `sizeNotice` says where the trace stops, if its size in bytes has cut it short.
  */
-export function replayRecords(data: string, from?: number, rules: RaftNode = limitedDatabase) {
-  const context = prepareReplay(data, rules);
+export function replayRecords(
+  data: string,
+  from?: number,
+  rules: RaftNode = limitedDatabase,
+  showProgress: ShowProgress = () => {},
+) {
+  const context = prepareReplay(data, rules, showProgress);
   const { problem, gap, violation, steps, quietSteps } = checkWholeRun(context);
 
   const recordFrom = (wantedStart: number) => {
@@ -150,7 +170,7 @@ function describeFullTrace({ trace, startStep, endStep }: TracedPart): string {
 }
 
 /** Reads the records, and builds the node and the options for simulating them. */
-function prepareReplay(data: string, rules: RaftNode) {
+function prepareReplay(data: string, rules: RaftNode, showProgress: ShowProgress) {
   const cluster = readClusterFile(join(data, 'cluster.json'));
   const firstVoters = cluster.voters;
   const records = readRecords(data, Object.keys(cluster.nodes));
@@ -176,7 +196,15 @@ function prepareReplay(data: string, rules: RaftNode) {
   const addedNodes = nodes.filter((id) => !firstVoters.includes(id));
   const runOptions = { nodes, start: foundedBy(firstVoters, addedNodes), timing: recordedTiming };
   const createReplay = (run: Run) => new ClusterReplay(run, node, records, isCustomNode, onStart);
-  return { rules, isCustomNode, nodes, node, runOptions, createReplay };
+  return { rules, isCustomNode, nodes, node, runOptions, createReplay, showProgress };
+}
+
+/** Reports how far a run has come, as in `Checking the run: step 12,000`. */
+function reportProgress(run: Run, activity: string, showProgress: ShowProgress): void {
+  run.listen(() => {
+    if (run.steps % stepsPerProgress !== 0) return;
+    showProgress(`${activity}: step ${run.steps.toLocaleString('en-US')}`);
+  });
 }
 
 /**
@@ -184,13 +212,14 @@ function prepareReplay(data: string, rules: RaftNode) {
  * message is in flight. A trace can begin only at such a step.
  */
 function checkWholeRun(context: ReplayContext) {
-  const { node, nodes, runOptions, createReplay } = context;
+  const { node, nodes, runOptions, createReplay, showProgress } = context;
   const properties = chooseProperties(context).map(withHashedClaims);
   const run = new Run(node, { ...runOptions, properties });
   const quietSteps = [0];
   run.listen(() => {
     if (run.cluster.inFlight.length === 0) quietSteps.push(run.steps);
   });
+  reportProgress(run, 'Checking the run', showProgress);
   const endReason = createReplay(run).play();
 
   // A node's state gets the field `hasEnforced` once its store has refused a write or dropped
@@ -217,12 +246,13 @@ function chooseProperties({ rules, isCustomNode }: ReplayContext) {
 
 /** Replays the records a second time, and records the steps after `startStep` as a trace. */
 function recordTrace(
-  { node, nodes, runOptions, isCustomNode, createReplay }: ReplayContext,
+  { node, nodes, runOptions, isCustomNode, createReplay, showProgress }: ReplayContext,
   startStep: number,
   problem: string | undefined,
   violation: Violation | undefined,
 ): TracedPart {
   const skippedRun = new Run(node, runOptions);
+  reportProgress(skippedRun, 'Skipping to the start of the trace', showProgress);
   const replay = createReplay(skippedRun);
   replay.play(startStep);
   const start = Object.fromEntries(nodes.map((id) => [id, skippedRun.stateOf(id)]));

@@ -9,12 +9,14 @@ import { isGrantedVote } from '../../node-readers/messages.ts';
 import type { Operation } from '../operation.ts';
 import { operationIdOf, clientRequestIn, describeClientOutcome } from '../operation.ts';
 import { LinearizabilityMonitor } from '../linearizability/monitor.ts';
+import { isRecord } from '../../node/canonical.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, isRead, keyOf } from '../../node/key-value.ts';
 import type { CommandResult, Effect, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
+import { changesSince, isTable, keysOf, tableOf } from '../../node/table.ts';
 import { formatValue } from '../../trace/format-values.ts';
 import { CommittedEntries } from '../committed.ts';
 import { formatDifferingKeys } from '../differences.ts';
@@ -124,13 +126,17 @@ function describeLatestOperation(operations: readonly Operation[]): Fact {
 class ReferenceStateMachine {
   /** The index of the last entry that was executed or skipped. */
   index = 0;
-  store: KeyValues = {};
+  /** A table, because a plain record would be copied for each write. */
+  store: KeyValues = tableOf({});
   /**
    * For each key of the store, a description of the latest entry that was skipped as a duplicate.
    */
   readonly skipped = new Map<string | undefined, string>();
   /** The highest sequence number that was executed for each client. */
   private readonly lastSequence = new Map<string, number>();
+
+  /** The latest of a node's state machines that passed the comparison, and `store` at that time. */
+  lastMatch: { readonly machine: KeyValues; readonly store: KeyValues } | undefined;
 
   private readonly committed: CommittedEntries;
 
@@ -233,10 +239,37 @@ export const machineFollowsLog = everyStep({
       model.executeUpTo(state, lastApplied);
 
       // If an entry is not known, the model stops short, and there is nothing to compare.
-      return model.index === lastApplied ? compareWithModel(now, model) : undefined;
+      return model.index === lastApplied ? compareChangesWithModel(now, model) : undefined;
     };
   },
 });
+
+/**
+ * Gives the result of `compareWithModel`, but doesn't read all keys of a table after each write.
+ * If the state machine matched the model before, only the keys that have changed since can differ.
+ */
+function compareChangesWithModel(
+  now: NodeStep,
+  model: ReferenceStateMachine,
+): Contradiction | undefined {
+  const machine: unknown = Reflect.get(now.state, 'machine');
+  if (!isRecord(machine) || !isTable(machine)) return compareWithModel(now, model);
+
+  const contradiction = hasSameChanges(machine, model) ? undefined : compareWithModel(now, model);
+  if (!contradiction) model.lastMatch = { machine, store: model.store };
+  return contradiction;
+}
+
+/** True if a table and the model are known to agree on each key that either one has changed. */
+function hasSameChanges(machine: KeyValues, { store, lastMatch }: ReferenceStateMachine): boolean {
+  if (!lastMatch) return false;
+
+  const actual = changesSince(lastMatch.machine, machine);
+  const expected = changesSince(lastMatch.store, store);
+  if (!actual || !expected) return false;
+
+  return [...actual, ...expected].every(([key]) => machine[key] === store[key]);
+}
 
 /** Compares a node's state machine with a model that has executed the same entries. */
 function compareWithModel(
@@ -248,7 +281,7 @@ function compareWithModel(
 
   // Compare as text, and only the model's keys: a node may store numbers, or store something for a
   // no-op.
-  const wrongKeys = Object.keys(store).filter(
+  const wrongKeys = keysOf(store).filter(
     (key) => formatValue(machine[key]) !== formatValue(store[key]),
   );
   if (wrongKeys.length === 0) return undefined;

@@ -1,21 +1,22 @@
 // Checks log compaction and InstallSnapshot (§7): a snapshot equals the entries that it replaces,
 // and no other entry is lost. A check sees one step of one node, and that node's previous step or
 // state (`before`). It returns two sentences that contradict each other, or undefined if all is
-// well. With `claimsAgree`, it lists claims that must agree across the run. See ../property.ts.
+// well. With `valuesAgree`, it lists values that must agree across the run. See ../property.ts.
 
 import { snapshotOf } from '../../node-readers/fields.ts';
-import { canonical, isRecord, sameContent } from '../../node/canonical.ts';
+import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { NodeId, NodeState, Saved, Snapshot } from '../../node/contract.ts';
 import { publicPart } from '../../node/contract.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
+import { isTable } from '../../node/table.ts';
 import { formatValue } from '../../trace/format-values.ts';
 import { CommittedEntries } from '../committed.ts';
-import type { ValueClaim } from '../differences.ts';
-import { contrastValueClaims } from '../differences.ts';
+import type { ShownValue } from '../differences.ts';
+import { valuesAgree } from '../differences.ts';
 import { resetsElectionTimer } from '../effects.ts';
 import type { Fact, NodeStep } from '../property.ts';
-import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 
 const describeSnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
   `${node} has a snapshot up to index ${lastIncludedIndex} (term ${lastIncludedTerm})`;
@@ -169,15 +170,19 @@ function hasJustLoaded(snapshot: Snapshot, before: NodeState, after: NodeState):
   return holdsSnapshotState(after) && !holdsSnapshotState(before);
 }
 
+function isFlatRecord(machine: unknown): boolean {
+  if (!isRecord(machine)) return false;
+  // A table holds only strings, and may be too large to read in every step.
+  return isTable(machine) || !Object.values(machine).some((value) => value instanceof Object);
+}
+
 /**
  * Yields the state machine and the sessions of a state or a snapshot, if they have the format of
  * the reference solution. In any other format, only the answers to clients reveal them.
  */
 function* listReplicatedState(holder: object): Generator<readonly [name: string, value: unknown]> {
   const { machine, sessions }: { machine?: unknown; sessions?: unknown } = holder;
-  const isFlatRecord =
-    isRecord(machine) && !Object.values(machine).some((value) => value instanceof Object);
-  if (isFlatRecord) yield ['machine', machine];
+  if (isFlatRecord(machine)) yield ['machine', machine];
 
   if (!isRecord(sessions)) return;
   const parsedSessions: [client: string, session: unknown][] = [];
@@ -192,21 +197,22 @@ function* listReplicatedState(holder: object): Generator<readonly [name: string,
  * Invariant: a snapshot equals the state after its last entry (§7). By Log Matching, an index and a
  * term identify that state.
  */
-export const snapshotMatchesAppliedState = claimsAgree({
+export const snapshotMatchesAppliedState = valuesAgree({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
   says: 'Nodes that have applied the same entries, whether one by one or from a snapshot, have the same state and the same sessions.',
-  shows({ node, state, lost }, before) {
+  showsValues({ node, state, lost }, before) {
     // `lost` is set if the node crashed during the step.
     if (lost) return [];
 
-    const claims: ValueClaim[] = [];
+    const claims: ShownValue[] = [];
     const addClaims = (holder: object, index: number, term: number | undefined, intro: string) => {
       for (const [name, value] of listReplicatedState(holder)) {
         const about = `${name} after entry ${index} of term ${term}`;
         const verb = name === 'machine' ? 'holds' : 'hold';
-        // `contrastValueClaims` completes the sentence with the values that differ.
-        claims.push({ about, is: canonical(value), says: `${intro} ${name} ${verb}`, value });
+        const path = holder === state ? name : `snapshot.${name}`;
+        // A violation completes the sentence with the values that differ.
+        claims.push({ about, says: `${intro} ${name} ${verb}`, value, path });
       }
     };
 
@@ -227,7 +233,6 @@ export const snapshotMatchesAppliedState = claimsAgree({
     }
     return claims;
   },
-  contrast: contrastValueClaims,
 });
 
 /**

@@ -5,15 +5,14 @@
 // is the state that it would have reached, had it not crashed during the step.
 
 import { clientOf, configurationOf } from '../../node-readers/fields.ts';
-import { canonical } from '../../node/canonical.ts';
 import type { ClientAnswer, Effect, NodeId, NodeState } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
-import { contrastValueClaims } from '../differences.ts';
+import { valuesAgree } from '../differences.ts';
 import type { Contradiction, NodeStep, Watch } from '../property.ts';
-import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
+import { everyStep, unlessCrashed } from '../property.ts';
 import { isSameConfiguration } from '../quorums.ts';
 import { hasResigned } from '../steps.ts';
 
@@ -299,11 +298,11 @@ function isInSnapshot(
 }
 
 /** Invariant: state machines are deterministic, so the same entries give the same state (§2). */
-export const machinesAgree = claimsAgree({
+export const machinesAgree = valuesAgree({
   name: 'State machines agree',
   paper: '§5.4.3, §2',
   says: 'Two nodes that have applied the same entries are in the same state.',
-  shows({ node, state }, before) {
+  showsValues({ node, state }, before) {
     const { lastApplied = 0 } = state;
     if (!('machine' in state) || (before?.state.lastApplied ?? 0) === lastApplied) return [];
 
@@ -311,9 +310,8 @@ export const machinesAgree = claimsAgree({
     const term = logOf(state).termAt(lastApplied) ?? 0;
     const about = `state after entry ${lastApplied} of term ${term}`;
     const says = `${node} has lastApplied ${lastApplied} and holds`;
-    return [{ about, is: canonical(state.machine), says, value: state.machine }];
+    return [{ about, says, value: state.machine, path: 'machine' }];
   },
-  contrast: contrastValueClaims,
 });
 
 export const onlyOwnClientsAreAnswered = everyStep({
