@@ -3,10 +3,13 @@
 // A "figure" is an interactive run in a lesson, the "workshop" is the editor for the exercises, and
 // a parameter `live` is the element that shows an interactive run, which has the class `.live`.
 
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import type { Browser, Locator, Page } from 'playwright-core';
 import test from 'tape';
 import { hasBrowser, startBrowser } from '../../../../tools/browser.ts';
-import { serveSiteFolder } from '../../../../apps/cli/notebook.ts';
+import { packageRoot } from '../../../../lib/files/root.ts';
 import { builtSite } from '../built.ts';
 
 interface Notebook {
@@ -22,9 +25,27 @@ type TestBody = (t: test.Test, live: Locator, page: Page, notebook: Notebook) =>
 /** All tests of a process share one server and one browser, which the first test starts. */
 let started: Promise<Notebook & { readonly stop: () => Promise<void> }> | undefined;
 
+/**
+ * The server is esbuild's, and the grader stops its thread's esbuild after some failures. A test
+ * of the grader may run between two browser tests, so the server gets a thread of its own.
+ */
+async function serveInThread(folder: string) {
+  const script = `
+    const { parentPort, workerData } = require('node:worker_threads');
+    require(workerData.module).serveSiteFolder(workerData.folder).then(({ address, stop }) => {
+      parentPort.postMessage(address);
+      parentPort.once('message', stop);
+    });`;
+  const workerData = { module: join(packageRoot, 'dist/apps/cli/notebook.js'), folder };
+  const worker = new Worker(script, { eval: true, workerData });
+
+  const [address] = await once(worker, 'message');
+  return { address, stop: () => worker.postMessage('stop') };
+}
+
 async function startNotebook() {
   const folder = await builtSite();
-  const [server, browser] = await Promise.all([serveSiteFolder(folder), startBrowser()]);
+  const [server, browser] = await Promise.all([serveInThread(folder), startBrowser()]);
   const stop = async () => {
     await Promise.all([browser.close(), server.stop()]);
   };
