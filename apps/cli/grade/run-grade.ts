@@ -59,7 +59,6 @@ import {
   openSubmissionAtPath,
 } from '../../grader/submission/submissions.ts';
 import type { GradingScope, Submission } from '../../grader/submission/submissions.ts';
-import { computeThreadCount } from '../../grader/jobs/thread-count.ts';
 import { Workers } from '../../grader/jobs/workers.ts';
 
 /** grade.ts has the help text for each flag. */
@@ -234,8 +233,6 @@ async function gradeOneSubmission(
   // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
   const isSandboxed = commands ? asked.sandboxesCommands === true : !flags.allowUnsandboxed;
   const asksFirst = choice.path !== undefined && isSandboxed;
-  // The capstone's stages run in turn. Like a single exercise, they leave other threads idle.
-  const gradesOneAtATime = asked.isCapstone === true || submission.exercises.size === 1;
   const report = await gradeAndCloseSubmission(submission, asked, {
     course,
     // A program that `--exec` starts has its own processes and its own limits, and needs no thread.
@@ -244,7 +241,7 @@ async function gradeOneSubmission(
     skipTypes: flags.skipTypes ?? false,
     runs: { folder: runsFolder, program, asksFirst },
     ...(isForTerminal(flags) && createFirstCrashPrinter()),
-    hasSpareThread: gradesOneAtATime && computeThreadCount() > 1,
+    hasSpareThread: workers.size > 1,
   }).finally(removeScratchFolder);
 
   // `isForAuthor` means `grade capstone FILE`, whose report says what to do next.
@@ -298,7 +295,7 @@ async function gradeLocalCapstone(
     skipTypes: flags.skipTypes ?? false,
     runs: { folder: runsFolder },
     ...(isForTerminal(flags) && createFirstCrashPrinter()),
-    hasSpareThread: computeThreadCount() > 1,
+    hasSpareThread: workers.size > 1,
   });
   return publishReport(report, flags, runsFolder, (color) =>
     formatCapstoneReport(stages, report, color),
@@ -334,6 +331,7 @@ async function gradeSolution(
     // Type errors cost no points, and a teacher has no code here to correct.
     skipTypes: true,
     runs: { folder: runsFolder },
+    hasSpareThread: workers.size > 1,
   });
   return publishReport(report, flags, runsFolder, (color) =>
     formatTextReport(redactHiddenTests(report), { color }),

@@ -85,12 +85,13 @@ export function startThreadEarly(): void {
 }
 
 export class Workers {
+  /** How many threads the pool may start. */
+  readonly size: number;
   private readonly idle: Worker[] = [];
   private readonly waiting: JobRequest[] = [];
   private readonly all = new Set<Worker>();
   private readonly running = new Set<JobRequest>();
   private readonly lastJobKinds = new WeakMap<Worker, GradingJob['kind']>();
-  private readonly size: number;
   private readonly maxCpuMs: number;
 
   /**

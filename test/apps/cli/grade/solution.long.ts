@@ -5,6 +5,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { buildReferenceSubmission } from '../../../../apps/grader/submission/reference-solution.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
@@ -14,6 +15,7 @@ import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../short-gradings.ts';
+import { gradeWithArguments } from '../solutions.ts';
 
 /** A new course's folder, with this checkout as its installed package. */
 const course = createFolderWith({});
@@ -97,4 +99,21 @@ test("without --solution, a submission that imports the chapter's solution is re
   t.equal(status, 1);
   t.match(stdout, /voting\.ts cannot be imported/);
   t.end();
+});
+
+test('a second thread helps to grade our solution, and the report stays the same', async (t) => {
+  async function gradeOnThreads(count) {
+    const workers = new Workers(count);
+    const takeJobs = t.capture(workers, 'run', workers.run);
+    const args = ['4', '--solution', '--seed', '1'];
+    const outcome = await gradeWithArguments(args, workers).finally(() => workers.stop());
+    return { outcome, kinds: takeJobs().map(({ args: [job] }) => job.kind) };
+  }
+
+  const alone = await gradeOnThreads(1);
+  const helped = await gradeOnThreads(2);
+
+  t.deepEqual(alone.kinds, ['runs']);
+  t.deepEqual(helped.kinds, ['runs', 'precheck']);
+  t.deepEqual(helped.outcome, alone.outcome);
 });
