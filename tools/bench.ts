@@ -1,11 +1,10 @@
-// `npm run bench` measures how fast the project is on this machine. This file has the command and
-// the in-memory benchmarks of the simulator; the other benchmarks are in tools/bench/. Some are
-// named after what they measure: the notebook is the website, the stepper shows a simulated run in
-// the terminal, and `stress` tests a student's real server processes.
+// `npm run bench` measures how fast the project is on this machine. Without a flag, it times every
+// command for users. Each of the other benchmarks has a flag, and measures something that is not a
+// command's time. This file has the flags and the in-memory benchmarks of the simulator; the rest
+// is in tools/bench/. The notebook is the website, the workshop is its editor for exercises, and
+// the stepper shows a simulated run in the terminal.
 
-import { existsSync } from 'node:fs';
 import { cpus } from 'node:os';
-import { join, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { Option } from 'commander';
 import { gradedChapters as chapters } from '../chapters/chapters.ts';
@@ -13,24 +12,18 @@ import { Run } from '../lib/cluster/run.ts';
 import type { Chapter } from '../lib/chapter/scenario.ts';
 import { listChapterProperties } from '../lib/chapter/scenario.ts';
 import { runExhaustiveSearch } from '../lib/search/exhaustive/search.ts';
-import {
-  createCommand,
-  runAsMain,
-  UsageError,
-  positiveIntegerUpTo,
-} from '../lib/terminal/flags.ts';
+import { createCommand, runAsMain, positiveIntegerUpTo } from '../lib/terminal/flags.ts';
+import { readCheckout } from './bench/checkout.ts';
 import { benchCluster } from './bench/cluster.ts';
 import { measureCommitsPerSecond } from './bench/commits.ts';
-import type { CommandBenchmarkName } from './bench/commands.ts';
-import { benchCapstones, benchCommands, commandBenchmarkNames } from './bench/commands.ts';
+import { benchCommands } from './bench/command-table.ts';
+import { commandRows } from './bench/commands.ts';
 import { benchLogs } from './bench/logs.ts';
 import { benchNotebook } from './bench/notebook.ts';
 import { benchStepper } from './bench/stepper.ts';
-import { benchStress } from './bench/stress.ts';
 import { benchVirtualTime } from './bench/virtual-time.ts';
-import type { WaitGroupName } from './bench/waits.ts';
-import { benchWaits, waitGroupNames } from './bench/waits.ts';
 import { benchWatch } from './bench/watch.ts';
+import { benchWorkshop } from './bench/workshop.ts';
 import { parseChapterArgument } from '../apps/cli/common/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
@@ -104,59 +97,51 @@ async function benchSimulation(rounds: number, workFraction = 1): Promise<void> 
   }
 }
 
-function resolveCheckout(path: string): string {
-  if (existsSync(join(path, 'dist/apps/cli/main.js'))) return resolve(path);
-  throw new UsageError(
-    `The folder ${path} is not a built checkout of this project. Pass a checkout in which you have run \`npm ci\`.`,
-  );
+type Benchmark =
+  | 'simulation'
+  | 'notebook'
+  | 'workshop'
+  | 'cluster'
+  | 'virtualTime'
+  | 'watch'
+  | 'stepper'
+  | 'logs';
+
+interface Flags extends Partial<Record<Benchmark | 'quick', true>> {
+  readonly only?: readonly string[];
+  /** The path of a checkout to compare with. */
+  readonly against?: string;
+  readonly rounds?: number;
 }
 
-interface Flags extends Partial<
-  Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'stepper' | 'quick', true>
-> {
-  /** The benchmarks to run, or true if the flag names none, which means all of them. */
-  readonly grading?: true | readonly CommandBenchmarkName[];
-  readonly virtualTime?: true;
-  /** The path of a checkout to compare with, or true if the flag names none. */
-  readonly waits?: true | string;
-  readonly only?: readonly WaitGroupName[];
-  readonly rounds?: number;
-  readonly capstones?: number;
-}
+/** These benchmarks don't print the table of commands, so its flags would be ignored. */
+const otherBenchmark = (flag: string, description: string) =>
+  new Option(flag, `measure only ${description}`).conflicts(['only', 'against']);
 
 export const bench = createCommand(
   'npm run bench --',
-  'Measures how fast the cluster, the search, the grader, the database, and the notebook are on this machine.',
+  'Times every command for users on a small and a large input, and prints a Markdown table.',
 )
-  .option('--notebook', 'measure only the notebook, in a browser')
-  .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
   .addOption(
-    new Option('--grading [parts...]', 'measure only grading and the start of a chapter').choices(
-      commandBenchmarkNames,
+    new Option('--only <rows...>', 'time only these rows of the table').choices(
+      commandRows.map(({ name }) => name),
     ),
   )
   .option(
-    '--capstones <number>',
-    'measure only the grading of a class with this many capstone submissions',
-    positiveIntegerUpTo(1000),
+    '--against <checkout>',
+    'alternate with another checkout, and add the ratios to its times; `init` rebuilds its dist/',
   )
-  .option('--stress', 'measure only how fast the messages of a stress run are judged')
-  .option('--virtual-time', 'measure only the speed and memory use of a lab in virtual time')
-  .option(
-    '--waits [checkout]',
-    "measure only a student's longest waits, and compare them with another checkout if you pass one",
-  )
-  .addOption(
-    new Option('--only <waits...>', 'measure only these parts of `--waits`')
-      .choices(waitGroupNames)
-      .implies({ waits: true }),
-  )
-  .option('--watch', 'measure only how soon `watch` responds after a save')
-  .option('--stepper', 'measure only how fast the stepper responds to a keypress')
-  .option('--logs', 'measure only how fast questions about logs are answered')
+  .addOption(otherBenchmark('--simulation', 'the simulator and the search, in memory'))
+  .addOption(otherBenchmark('--notebook', 'the notebook, in a browser'))
+  .addOption(otherBenchmark('--workshop', 'the grading of an exercise in a browser'))
+  .addOption(otherBenchmark('--cluster', 'a real cluster, and etcd if it is installed'))
+  .addOption(otherBenchmark('--virtual-time', 'the speed and memory use of a lab in virtual time'))
+  .addOption(otherBenchmark('--watch', 'how soon `watch` responds after a save'))
+  .addOption(otherBenchmark('--stepper', 'how fast the stepper responds to a keypress'))
+  .addOption(otherBenchmark('--logs', 'how fast questions about logs are answered'))
   .option(
     '--rounds <number>',
-    'how many times to measure grading and the simulation',
+    'how many times to measure the commands, the simulation, or the workshop',
     positiveIntegerUpTo(99),
   )
   .option(
@@ -166,48 +151,32 @@ export const bench = createCommand(
   .action(runBenchmarks);
 
 async function runBenchmarks(flags: Flags): Promise<void> {
-  const { grading, rounds, quick, waits } = flags;
+  const { only, against, rounds, quick } = flags;
 
-  if (waits) {
-    const otherCheckout = waits === true ? undefined : resolveCheckout(waits);
-    return benchWaits(otherCheckout, rounds, flags.only);
-  }
-  if (flags.capstones) return benchCapstones(flags.capstones);
+  if (flags.simulation) return benchSimulation(rounds ?? defaultRounds);
   if (flags.stepper) return benchStepper(quick ? { chapterCount: 1 } : {});
   if (flags.logs) return benchLogs(quick ? { gridCount: 10 } : {});
-  if (flags.stress) return benchStress();
   if (flags.virtualTime) return benchVirtualTime();
   if (flags.watch) return benchWatch({ isShort: quick === true });
-  if (grading) {
-    const names = grading === true ? commandBenchmarkNames : grading;
-    const quickRounds = quick ? 1 : undefined;
-    return benchCommands(names, rounds ?? quickRounds);
-  }
   if (flags.notebook) return benchNotebook();
+  if (flags.workshop) return benchWorkshop(rounds);
   if (flags.cluster) return benchCluster();
+  if (quick) return benchQuickSample();
 
-  return quick ? benchQuickSample() : benchEverything(rounds);
+  const other = against === undefined ? undefined : readCheckout(against);
+  return benchCommands(only ? selectRows(only) : commandRows, { rounds, other });
 }
+
+const selectRows = (names: readonly string[]) =>
+  commandRows.filter(({ name }) => names.includes(name));
 
 async function benchQuickSample(): Promise<void> {
   const rounds = 1;
   const workFraction = 0.01;
   await benchSimulation(rounds, workFraction);
-  await benchCommands(['start', '3'], rounds);
-}
 
-/** Without `rounds`, each benchmark uses its own default. */
-async function benchEverything(rounds: number | undefined): Promise<void> {
-  await benchSimulation(rounds ?? defaultRounds);
-  benchLogs();
-  benchStepper();
-  await benchCommands(commandBenchmarkNames, rounds);
-  await benchWaits(undefined, rounds);
-  await benchWatch();
-  await benchStress();
-  await benchVirtualTime();
-  await benchCluster();
-  await benchNotebook();
+  console.log();
+  await benchCommands(selectRows(['run', 'hint']));
 }
 
 if (require.main === module) void runAsMain(bench);

@@ -4,15 +4,18 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from '../../apps/database/client.ts';
-import { ClusterProcesses } from '../../apps/database/processes.ts';
+import type { ClusterProcesses } from '../../apps/database/processes.ts';
 import { maxStoreBytes } from '../../apps/database/store.ts';
-import { createClusterConfig } from '../../apps/cli/database/cluster.ts';
+import { packageRoot } from '../../lib/files/root.ts';
+import { readCheckout } from './checkout.ts';
+import { withDatabase } from './database.ts';
+import { inScratchFolder } from './support.ts';
 
 const nodes = ['A', 'B', 'C'];
 const loadDurationMs = 5000;
@@ -77,33 +80,17 @@ async function measureWrites({ put, port }: WriteTarget, clients: number): Promi
 }
 
 /** Starts three nodes of our database, calls `use` with their leader, and cleans up. */
-async function withDatabaseCluster<T>(
+const withDatabaseCluster = <T>(
   use: (target: WriteTarget, processes: ClusterProcesses) => Promise<T>,
-): Promise<T> {
-  const dataFolder = mkdtempSync(join(tmpdir(), 'bench-'));
-  const basePort = 16_000;
-  const cluster = createClusterConfig(nodes.length, basePort);
-  writeFileSync(join(dataFolder, 'cluster.json'), JSON.stringify(cluster));
-  const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', dataFolder];
-  const discardOutput = () => undefined;
-  const processes = new ClusterProcesses(cluster, program, discardOutput);
-
-  try {
-    for (const id of nodes) processes.start(id);
-    const { id } = await processes.leader(60_000);
-    const port = cluster.nodes[id]?.clients.port ?? 0;
-    return await use(
-      {
-        port,
-        put: (key, value) => ({ method: 'PUT', path: `/${key}`, body: value }),
-      },
-      processes,
-    );
-  } finally {
-    await processes.stop();
-    rmSync(dataFolder, { recursive: true });
-  }
-}
+): Promise<T> =>
+  inScratchFolder((data) =>
+    withDatabase(data, readCheckout(packageRoot), nodes.length, async (processes) => {
+      const { id } = await processes.leader();
+      const port = processes.cluster.nodes[id]?.clients.port ?? 0;
+      const put = (key: string, value: string) => ({ method: 'PUT', path: `/${key}`, body: value });
+      return use({ port, put }, processes);
+    }),
+  );
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 

@@ -12,6 +12,11 @@ const sampleEveryMs = 50;
 /** The unit of times in /proc. */
 const ticksPerSecond = 100;
 
+/** With npm's variables, a command would take this checkout for the user's project. */
+export const userEnv = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$/.test(name)),
+);
+
 export interface ProcessCost {
   readonly seconds: number;
   /** NaN on systems other than Linux. */
@@ -28,11 +33,11 @@ export async function measureProcess(
 ): Promise<ProcessCost & { readonly stdout: string }> {
   const startMs = performance.now();
   const cpuBefore = readCpuSecondsOfEndedChildren();
-  const child = spawn(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
+  const child = spawn(process.execPath, args, { cwd, env: userEnv });
 
-  let peakKibibytes = 0;
+  let peakMegabytes = 0;
   const sampling = setInterval(() => {
-    peakKibibytes = Math.max(peakKibibytes, readTreeKibibytes(String(child.pid)));
+    peakMegabytes = Math.max(peakMegabytes, readTreeMegabytes(child.pid));
   }, sampleEveryMs);
   const [stdout, stderr] = await Promise.all([
     text(child.stdout),
@@ -49,7 +54,7 @@ export async function measureProcess(
     stdout,
     seconds: (performance.now() - startMs) / 1000,
     cpuSeconds: readCpuSecondsOfEndedChildren() - cpuBefore,
-    megabytes: (peakKibibytes * 1024) / 1e6,
+    megabytes: peakMegabytes,
   };
 }
 
@@ -65,6 +70,9 @@ function readCpuSecondsOfEndedChildren(): number {
 }
 
 /** Returns the resident memory (VmRSS) of a process and all its descendants. */
+export const readTreeMegabytes = (pid: number | undefined): number =>
+  (readTreeKibibytes(String(pid)) * 1024) / 1e6;
+
 function readTreeKibibytes(pid: string): number {
   try {
     const [, residentKibibytes = 0] =

@@ -12,14 +12,10 @@ import { packageRoot } from '../../lib/files/root.ts';
 import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { writeExercise } from '../../test/chapters/attacks/student.ts';
 import { studentOf } from '../../test/chapters/attacks/student-of.ts';
+import { userEnv } from './process.ts';
 import { inScratchFolder, median } from './support.ts';
 
 const bin = join(packageRoot, 'bin/raft-notebook.js');
-
-/** With npm's variables, the command would watch this checkout instead of the scratch project. */
-const env = Object.fromEntries(
-  Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$/.test(name)),
-);
 
 /**
  * What `watch` prints while it checks a saved file. `end` marks the end of that check. A failure
@@ -43,7 +39,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
   await inScratchFolder(async (folder) => {
     const project = join(folder, 'project');
     // The project is never installed, so it needs no tarball.
-    execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env });
+    execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env: userEnv });
 
     console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
     for (const number of isShort ? [3] : [...bugChapters, 12, 13]) {
@@ -113,7 +109,7 @@ async function measureSecondsAfterSave(
 ): Promise<number> {
   const child = spawn(process.execPath, [bin, 'watch', ...args], {
     cwd: project,
-    env,
+    env: userEnv,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = new AbortController();
