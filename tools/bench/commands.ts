@@ -267,14 +267,14 @@ const courseRows: readonly CommandRow[] = [
     async prepare(folder, checkout) {
       await createCourse(folder, checkout);
       const solution = readPackageFile('starters/own-chapter/commit-notice.ts');
-      writeFiles(folder, buildClass('class', Array<string>(5).fill(solution)));
+      writeFiles(folder, buildClass('class', Array<string>(3).fill(solution)));
     },
     small: {
       label: 'its solution',
       args: `grade --solution --chapter ${ownChapter} --course . --seed 1`,
     },
     large: {
-      label: '5 students',
+      label: '3 students',
       args: `grade class --all --chapter ${ownChapter} --course . --seed 1 --out out`,
     },
   },
