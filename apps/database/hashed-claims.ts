@@ -16,6 +16,15 @@ import { StoreHasher } from './store-hasher.ts';
 /** A value up to this length is kept, so that a violation can name the keys that differ. */
 const maxKeptLength = 1000;
 
+/** Stands for a large value whose hash is already known. */
+export class HashedValue {
+  readonly hash: string;
+
+  constructor(hash: string) {
+    this.hash = hash;
+  }
+}
+
 /** Returns a property that finds the same violations, but keeps no large values. */
 export function withHashedClaims(property: Property): Property {
   const { name, paper, says, remembers } = property;
@@ -47,6 +56,8 @@ export function withHashedClaims(property: Property): Property {
 
 function hashIfLarge(shown: ShownValue, hasher: StoreHasher): Claim | ValueClaim {
   const { about, says, value } = shown;
+  if (value instanceof HashedValue) return { about, says, is: value.hash };
+
   const store = hasher.hash(value);
   if (store && store.length > maxKeptLength) return { about, says, is: store.hash };
 

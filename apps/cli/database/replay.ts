@@ -11,6 +11,7 @@ import { isAdapted } from '../../database/adapter.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
 import { unescapingReviver } from '../../database/commands.ts';
 import { withHashedClaims } from '../../database/hashed-claims.ts';
+import { withHashedSessions } from '../../database/hashed-sessions.ts';
 import { measureJson } from '../../database/json-size.ts';
 import { buildDatabaseAtRevision, limitedDatabase } from '../../database/limits.ts';
 import type { StartRecord } from '../../database/record.ts';
@@ -21,7 +22,7 @@ import {
   linearizability,
   machineFollowsLog,
 } from '../../../lib/checks/properties/client.ts';
-import type { Fact, Violation } from '../../../lib/checks/property.ts';
+import type { Fact, Property, Violation } from '../../../lib/checks/property.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import type { Step } from '../../../lib/cluster/step.ts';
@@ -212,8 +213,8 @@ function reportProgress(run: Run, activity: string, showProgress: ShowProgress):
  * message is in flight. A trace can begin only at such a step.
  */
 function checkWholeRun(context: ReplayContext) {
-  const { node, nodes, runOptions, createReplay, showProgress } = context;
-  const properties = chooseProperties(context).map(withHashedClaims);
+  const { rules, node, nodes, runOptions, createReplay, showProgress } = context;
+  const properties = chooseProperties(rules);
   const run = new Run(node, { ...runOptions, properties });
   const quietSteps = [0];
   run.listen(() => {
@@ -235,13 +236,17 @@ function checkWholeRun(context: ReplayContext) {
   return { problem, gap, violation, steps: run.steps, quietSteps };
 }
 
-function chooseProperties({ rules, isCustomNode }: ReplayContext) {
-  if (!isCustomNode) return listFaultProperties(databaseChapter);
+/** The properties that a replay checks, in the form that keeps and rereads no large values. */
+export function chooseProperties(rules: RaftNode): readonly Property[] {
+  if (rules === limitedDatabase) {
+    return listFaultProperties(databaseChapter).map(withHashedSessions).map(withHashedClaims);
+  }
 
   // A custom node may be from an earlier chapter, so only the safety properties apply. If it needed
   // the adapter, its entries name no clients, as in chapter 8.
   const lacksSessions = isAdapted(rules.init('A', ['B', 'C']));
-  return lacksSessions ? persistenceChapter.properties : databaseChapter.properties;
+  const { properties } = lacksSessions ? persistenceChapter : databaseChapter;
+  return properties.map(withHashedClaims);
 }
 
 /** Replays the records a second time, and records the steps after `startStep` as a trace. */

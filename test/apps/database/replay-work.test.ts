@@ -1,27 +1,26 @@
-// A replay checks the store after each write. Its time is linear in the writes only if those checks
-// read just the keys that have changed. They must notice a wrong store all the same.
+// A replay checks the store and the sessions after each write. Its time is linear in the writes only
+// if those checks read just what has changed. They must notice a wrong store all the same.
 
 import test from 'tape';
-import { withHashedClaims } from '../../../apps/database/hashed-claims.ts';
+import { chooseProperties } from '../../../apps/cli/database/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
-import { listFaultProperties } from '../../../lib/chapter/scenario.ts';
 import { machineFollowsLog } from '../../../lib/checks/properties/client.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { withValue } from '../../../lib/node/table.ts';
 
-/** Lets a cluster of one node write to so many different keys. */
-function writeKeys(node, properties, count) {
+/** Lets a cluster of one node write to so many different keys. `clientOf` names each writer. */
+function writeKeys(node, properties, count, clientOf = () => 'ann') {
   const run = new Run(node, { nodes: ['A'], properties });
   run.timeout('A');
   for (let sequence = 1; sequence <= count; sequence++) {
-    run.request('A', { command: `k${sequence}=${'v'.repeat(100)}`, client: 'ann', sequence });
+    const command = `k${sequence}=${'v'.repeat(100)}`;
+    run.request('A', { command, client: clientOf(sequence), sequence });
   }
   return run;
 }
 
-/** Counts how often a key of any table is read during the writes. A table is a Proxy. */
-function countReads(writes) {
+/** Counts how often a key or a session is read during the writes. Their tables are proxies. */
+function countReads(writes, clientOf = () => 'ann') {
   const RealProxy = Proxy;
   let reads = 0;
   globalThis.Proxy = class {
@@ -35,11 +34,7 @@ function countReads(writes) {
   };
 
   try {
-    const run = writeKeys(
-      limitedDatabase,
-      listFaultProperties(chapter).map(withHashedClaims),
-      writes,
-    );
+    const run = writeKeys(limitedDatabase, chooseProperties(limitedDatabase), writes, clientOf);
     return { reads, run };
   } finally {
     globalThis.Proxy = RealProxy;
@@ -52,6 +47,17 @@ test('checking twice the writes reads at most twice as many keys', (t) => {
 
   t.equal(many.run.violation, undefined);
   t.equal(Object.keys(many.run.stateOf('A').machine).length, 100, 'all writes were applied');
+  t.ok(few.reads > 50, 'the reads are counted');
+  t.ok(many.reads <= 2 * few.reads, `${few.reads} reads, and then ${many.reads}`);
+  t.end();
+});
+
+test('checking the writes of twice the clients reads at most twice as many sessions', (t) => {
+  const few = countReads(50, (write) => `client${write}`);
+  const many = countReads(100, (write) => `client${write}`);
+
+  t.equal(many.run.violation, undefined);
+  t.equal(Object.keys(many.run.stateOf('A').sessions).length, 100, 'each client has a session');
   t.ok(few.reads > 50, 'the reads are counted');
   t.ok(many.reads <= 2 * few.reads, `${few.reads} reads, and then ${many.reads}`);
   t.end();
