@@ -29,35 +29,78 @@ const { O_NONBLOCK, O_RDONLY, O_RDWR } = constants;
 /** Nobody ever notifies this cell, so `Atomics.wait` on it is a plain synchronous sleep. */
 const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
-export class NamedPipes implements Pipes {
+/** The open files for one program. */
+interface Descriptors {
   /** We never write to this pipe. Closing it kills the program: see `killOnClosePrefix`. */
+  readonly alive: number;
+  readonly input: number;
+  readonly output: number;
+  readonly errorFile: number;
+  /** These become the program's descriptors 0 to 3. */
+  readonly childDescriptors: number[];
+}
+
+/**
+ * Node.js can make a named pipe only by running `mkfifo`, which costs us as much as starting the
+ * program does. A grading starts hundreds of programs, so one `mkfifo` serves this many.
+ */
+const programsPerBatch = 8;
+
+/** No program has had these yet. They are closed when this thread ends. */
+const unusedDescriptors: Descriptors[] = [];
+
+function takeDescriptors(): Descriptors {
+  const unused = unusedDescriptors.pop();
+  if (unused) return unused;
+
+  unusedDescriptors.push(...openBatch());
+  return takeDescriptors();
+}
+
+function openBatch(): Descriptors[] {
+  const tempFolder = mkdtempSync(join(tmpdir(), 'raft-node-'));
+  const batch = Array.from({ length: programsPerBatch }, (_, number) => ({
+    alive: join(tempFolder, `alive${number}`),
+    input: join(tempFolder, `in${number}`),
+    output: join(tempFolder, `out${number}`),
+    errors: join(tempFolder, `errors${number}`),
+  }));
+  const pipes = batch.flatMap(({ alive, input, output }) => [alive, input, output]);
+  execFileSync('mkfifo', pipes);
+
+  const opened = batch.map(({ alive, input, output, errors }) => ({
+    // Opening one end of a named pipe normally blocks until the other end is open. These flags
+    // avoid that, and the program's ends then open at once.
+    alive: openSync(alive, O_RDWR),
+    input: openSync(input, O_RDWR | O_NONBLOCK),
+    output: openSync(output, O_RDONLY | O_NONBLOCK),
+    errorFile: openSync(errors, 'a+'),
+    childDescriptors: [
+      openSync(input, 'r'),
+      openSync(output, 'w'),
+      openSync(errors, 'a'),
+      openSync(alive, 'r'),
+    ],
+  }));
+
+  // Open files outlive their names.
+  rmSync(tempFolder, { recursive: true });
+  return opened;
+}
+
+export class NamedPipes implements Pipes {
   private readonly alive: number;
   private readonly input: number;
   private readonly output: number;
   private readonly errorFile: number;
 
   constructor({ command, folder, env }: LaunchOptions) {
-    const tempFolder = mkdtempSync(join(tmpdir(), 'raft-node-'));
-    const alive = join(tempFolder, 'alive');
-    const input = join(tempFolder, 'in');
-    const output = join(tempFolder, 'out');
-    const errors = join(tempFolder, 'errors');
-    execFileSync('mkfifo', [alive, input, output]);
+    const { alive, input, output, errorFile, childDescriptors } = takeDescriptors();
+    this.alive = alive;
+    this.input = input;
+    this.output = output;
+    this.errorFile = errorFile;
 
-    // Opening one end of a named pipe normally blocks until the other end is open. These flags
-    // avoid that, and the program's ends then open at once.
-    this.alive = openSync(alive, O_RDWR);
-    this.input = openSync(input, O_RDWR | O_NONBLOCK);
-    this.output = openSync(output, O_RDONLY | O_NONBLOCK);
-    this.errorFile = openSync(errors, 'a+');
-
-    // These become the program's descriptors 0 to 3.
-    const childDescriptors = [
-      openSync(input, 'r'),
-      openSync(output, 'w'),
-      openSync(errors, 'a'),
-      openSync(alive, 'r'),
-    ];
     const child = spawn('sh', ['-c', killOnClosePrefix + command], {
       cwd: folder,
       env,
@@ -69,9 +112,8 @@ export class NamedPipes implements Pipes {
     // A program can make its own folder unusable. A failed start shows as the end of its output.
     child.on('error', () => undefined);
 
-    // The program has inherited its descriptors, and open files outlive their names.
+    // The program has inherited its descriptors.
     childDescriptors.forEach(closeSync);
-    rmSync(tempFolder, { recursive: true });
   }
 
   write(bytes: Buffer, start: number): number | undefined {
@@ -103,10 +145,16 @@ export class NamedPipes implements Pipes {
 
 /** What a call to a pipe returns, or undefined if it would have to wait. */
 function unlessWouldBlock(call: () => number): number | undefined {
+  // Node.js reports an empty pipe by throwing, at least once for each answer. Collecting the
+  // stack of each such error would cost more than the call itself.
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
   try {
     return call();
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EAGAIN') return undefined;
     throw error;
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
   }
 }
