@@ -159,7 +159,7 @@ export const maxTrialSteps = 12_000;
 export const maxInFlight = 3000;
 
 const describeFlood = (when: string) =>
-  `the nodes send more and more messages, so the run is stopped ${when}`;
+  `the nodes send too many messages, so the run is stopped ${when}`;
 
 /** Says which limit on messages or steps a run has exceeded; undefined if it may go on. */
 export function findFloodReason({ steps, cluster }: Run): string | undefined {

@@ -80,7 +80,7 @@ export function scoreVerdict(
   ]);
 }
 
-const floodingReason = `Checking stopped early, because the nodes kept sending more and more messages in ${maxFloods} runs.`;
+const floodingReason = `Checking stopped early, because the nodes sent too many messages in ${maxFloods} runs.`;
 
 const noGoalReachedReason =
   'The node fails all the tests that check for progress, so it fails this test, too. Otherwise, a node that does nothing would pass.';

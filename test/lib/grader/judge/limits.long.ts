@@ -81,8 +81,8 @@ test('a flood is stopped by the number of messages in flight, within 1,000 steps
 
   const { acts, stopped } = playPlan(plan, floods, voting.rubric, { checks: [], maxThrows: 1 });
 
-  // "the nodes send more and more messages, so the run is stopped with more than 3,000 messages …"
-  t.match(stopped.message, /more and more messages.* more than 3,000 messages in flight/);
+  // "the nodes send too many messages, so the run is stopped with more than 3,000 messages …"
+  t.match(stopped.message, /too many messages.* more than 3,000 messages in flight/);
   t.ok(acts.length < 1000, `${acts.length} steps`);
   t.end();
 });
@@ -95,6 +95,19 @@ const floodsAtOnce = {
     return { state, effects: Array.from({ length: 3001 }, () => ({ type: 'send', message })) };
   },
 };
+
+test('a single large burst is reported as too many messages, and not as a growing number', (t) => {
+  const script = { nodes: () => ['A', 'B'], play: (run) => run.timeout('A') };
+  const plan = { kind: 'fixed', script, seed: 0 };
+
+  const { stopped } = playPlan(plan, floodsAtOnce, voting.rubric, { checks: [], maxThrows: 1 });
+
+  t.equal(
+    stopped.message,
+    'the nodes send too many messages, so the run is stopped with more than 3,000 messages in flight',
+  );
+  t.end();
+});
 
 /**
  * Grades `floodsAtOnce` by twelve runs, which are for this goal, if any. Returns how many runs are
