@@ -1,7 +1,7 @@
 // Draws the downtimes of an experiment as a histogram. Our numbers stand above it, and the paper's below its axis.
 
 import { element, short, textElement } from '../../lib/presentation/diagram/svg.ts';
-import { patienceMs } from './downtime.ts';
+import { patienceMs } from './durations.ts';
 import { inPaper } from './paper.ts';
 import type { Result } from './result.ts';
 import { sayCrashes, sayDuration, statistics, summarizeDowntimes } from './result.ts';

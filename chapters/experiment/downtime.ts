@@ -9,6 +9,7 @@ import { nextAct, nextDueAt } from '../../lib/cluster/schedule.ts';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import { Log } from '../../lib/node/log.ts';
 import { partitions } from '../06-partitions/partitions.ts';
+import { patienceMs } from './durations.ts';
 
 /** Durations that are all equally likely. */
 export interface Range {
@@ -24,17 +25,11 @@ export interface Delays {
   readonly disk: Range;
 }
 
-/** A round trip and a write to disk took about this long on the paper's cluster. */
-export const broadcastTimeMs = 15;
-
 /** Our assumption, not the paper's: it gives only the sum. Its network was a LAN, so the disk gets most of the time. */
 const assumed: Delays = {
   network: { lowMs: 0.25, highMs: 0.75 },
   disk: { lowMs: 12, highMs: 16 },
 };
-
-/** How long we wait for a leader. */
-export const patienceMs = 10_000;
 
 /** Like the paper, we settle for fewer crashes where elections keep failing, because those take longest to play. */
 const mostCrashes = 1000;

@@ -1,7 +1,7 @@
 // Sums up the downtimes of an experiment, and puts them and the paper's into words.
 
 import type { Range } from './downtime.ts';
-import { broadcastTimeMs, patienceMs } from './downtime.ts';
+import { broadcastTimeMs, patienceMs } from './durations.ts';
 import { inPaper } from './paper.ts';
 
 export interface Result {

@@ -2,10 +2,11 @@
 // build, how much JavaScript a lesson loads, how soon pages come alive, how smooth the animation
 // is, and how fast the workshop (the editor for exercises) grades an edit.
 
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { chapter as voting } from '../../chapters/03-voting/teaching/chapter.ts';
 import { startBrowser } from '../browser.ts';
 import { buildReferenceRuleSource } from '../../apps/generate/exercises/exercises.ts';
@@ -34,20 +35,16 @@ async function measureMedian(measure: () => Promise<number>): Promise<number> {
 const printRow = (label: string, value: number, unit: string) =>
   console.log(`  ${label.padEnd(48)} ${value.toFixed(value < 10 ? 1 : 0)} ${unit}`);
 
-export const benchNotebook = (): Promise<void> => inScratchFolder(buildAndMeasureSite);
+/** With `otherCheckout`, this also builds that checkout's website, and compares the scripts. */
+export const benchNotebook = (otherCheckout?: string): Promise<void> =>
+  inScratchFolder((folder) => buildAndMeasureSite(folder, otherCheckout));
 
-async function buildAndMeasureSite(folder: string): Promise<void> {
-  const startMs = performance.now();
-  await buildSite(folder);
-  const buildSeconds = (performance.now() - startMs) / 1000;
-
+/** Adds up the compressed scripts that each lesson fetches until its network is idle, in kB. */
+async function measureScripts(browser: Browser, folder: string): Promise<Map<string, number>> {
   const server = await serveSiteFolder(folder);
-  const browser = await startBrowser();
-  console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
-  printRow('building the website', buildSeconds, 's');
+  const sizes = new Map<string, number>();
 
-  // Download size: add up the scripts that a lesson loads until its first figure is live.
-  for (const lesson of ['01-roles', '11-membership']) {
+  for (const lesson of ['01-roles', '03-voting', '11-membership']) {
     const page = await browser.newPage();
     let bytes = 0;
     page.on('request', (request) => {
@@ -57,8 +54,53 @@ async function buildAndMeasureSite(folder: string): Promise<void> {
     await page.goto(`${server.address}chapters/${lesson}/index.html`, { waitUntil: 'networkidle' });
     await page.locator('.live').first().waitFor();
     await page.close();
-    printRow(`JavaScript of ${lesson}, compressed`, bytes / 1000, 'kB');
+    sizes.set(lesson, bytes / 1000);
   }
+
+  await server.stop();
+  return sizes;
+}
+
+/** Builds the website with the checkout's own code, in a folder outside of the checkout. */
+const measureScriptsOfCheckout = (browser: Browser, checkout: string) =>
+  inScratchFolder((folder) => {
+    const script = "require('./apps/website/html/site.ts').buildSite(process.argv[1])";
+    execFileSync(process.execPath, ['--import', 'tsx', '--eval', script, folder], {
+      cwd: checkout,
+    });
+    return measureScripts(browser, folder);
+  });
+
+async function printScriptSizes(
+  browser: Browser,
+  folder: string,
+  otherCheckout?: string,
+): Promise<void> {
+  const sizes = await measureScripts(browser, folder);
+  const otherSizes = otherCheckout
+    ? await measureScriptsOfCheckout(browser, otherCheckout)
+    : undefined;
+
+  for (const [lesson, size] of sizes) {
+    const otherSize = otherSizes?.get(lesson);
+    const comparison = otherSize
+      ? `, ${(size / otherSize).toFixed(2)} of the other checkout's ${otherSize.toFixed(0)} kB`
+      : '';
+    printRow(`JavaScript of ${lesson}, compressed`, size, `kB${comparison}`);
+  }
+}
+
+async function buildAndMeasureSite(folder: string, otherCheckout?: string): Promise<void> {
+  const startMs = performance.now();
+  await buildSite(folder);
+  const buildSeconds = (performance.now() - startMs) / 1000;
+
+  const server = await serveSiteFolder(folder);
+  const browser = await startBrowser();
+  console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
+  printRow('building the website', buildSeconds, 's');
+
+  await printScriptSizes(browser, folder, otherCheckout);
 
   // Load time: `condition` is JavaScript that is polled in the page. Each round has a new browser
   // context, and so an empty cache. In a page, `performance.now()` counts from the navigation.

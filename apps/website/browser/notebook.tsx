@@ -1,5 +1,5 @@
 // The main script of the website's lessons: it turns each still picture of a run into a "figure",
-// which the reader can step through and change. Loaded in a worker, it searches for violations.
+// which the reader can step through and change.
 // Beside it, frame.tsx runs on every page, front.tsx, tour.tsx, and recording.tsx start their own
 // pages, and offline.ts is a service worker. Read on in this order:
 //
@@ -14,8 +14,8 @@ import type { MissingPartResult } from '../../../lib/search/missing-part.ts';
 import { addReturnAnchors, scrollToReturnAnchor } from './challenges/return-link.ts';
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
+import { LoadFailure, LoadFailureNotice, loadOnDemand } from './platform/on-demand.tsx';
 import { loadChapterChallenges } from './run/load-scenarios.ts';
-import { serveViolationSearch } from './run/violation-search.ts';
 import { startWhatBreaks } from './figure/what-breaks.tsx';
 
 /** A file that is dropped beside a figure opens in the first figure, and not as a new page. */
@@ -31,7 +31,7 @@ function openDroppedFiles(): void {
 }
 
 async function startPlayground(box: HTMLElement): Promise<void> {
-  const { Playground } = await import('./playground/playground.tsx');
+  const { Playground } = await loadOnDemand(import('./playground/playground.tsx'));
   render(<Playground />, box);
 }
 
@@ -42,7 +42,7 @@ async function startChallenge(): Promise<void> {
   if (!box || !chapter) return;
 
   const [{ ChallengeGame }, challenges] = await Promise.all([
-    import('./challenges/game.tsx'),
+    loadOnDemand(import('./challenges/game.tsx')),
     loadChapterChallenges(chapter),
   ]);
   const { name, next, nextTitle = '' } = box.dataset;
@@ -62,7 +62,7 @@ async function startChallenge(): Promise<void> {
  * A lesson embeds, as JSON, the runs that break without its rules. Returns true if the address
  * leads to one of those runs.
  */
-function startBrokenRuns(address: string): boolean {
+async function startBrokenRuns(address: string): Promise<boolean> {
   const data = document.querySelector<HTMLElement>('#what-breaks');
   const chapter = chapters.find(({ name }) => name === data?.dataset.chapter);
   if (!data || !chapter) return false;
@@ -74,7 +74,7 @@ async function startPage(): Promise<void> {
   const playground = document.querySelector<HTMLElement>('#playground');
   if (playground) await startPlayground(playground);
   await startChallenge();
-  const linksToBrokenRun = startBrokenRuns(address);
+  const linksToBrokenRun = await startBrokenRuns(address);
   openDroppedFiles();
   addReturnAnchors();
 
@@ -90,14 +90,20 @@ async function startPage(): Promise<void> {
   scrollToReturnAnchor();
 }
 
-const isWorker = typeof document === 'undefined';
-if (isWorker) {
-  serveViolationSearch(chapters);
-} else {
-  void startPage();
-  // The address is read at startup, so a link to a run on the open page needs a reload. Unlike
-  // `hashchange`, this event also fires for a link that equals the address.
-  addEventListener('popstate', () => {
-    if (/^#(run|moves|chapter)=/.test(location.hash)) location.reload();
-  });
+/** The pictures of a lesson stay still if their runs can't be loaded, and the reader learns why. */
+function reportLoadFailure(error: unknown): void {
+  if (!(error instanceof LoadFailure)) throw error;
+
+  const box = document.createElement('div');
+  document.querySelector('main')?.prepend(box);
+  render(<LoadFailureNotice />, box);
+  showWholePage();
 }
+
+startPage().catch(reportLoadFailure);
+
+// The address is read at startup, so a link to a run on the open page needs a reload. Unlike
+// `hashchange`, this event also fires for a link that equals the address.
+addEventListener('popstate', () => {
+  if (/^#(run|moves|chapter)=/.test(location.hash)) location.reload();
+});

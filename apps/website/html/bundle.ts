@@ -9,13 +9,15 @@ import { build } from 'esbuild';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { listFilesRecursively } from '../../generate/walkthroughs/files.ts';
 
-/** The files with which a chapter imports its scripted runs, challenges, and exercise material. */
+/** The files with which a chapter imports its runs, challenges, rubric, and exercise material. */
 const chapterExtrasPattern =
-  /^(\.\.\/scenarios\/(index|challenges)|\.\/(attacks|attacks\/index|for-tests|hints|tasks))\.ts$/;
+  /^(\.\.\/scenarios\/(index|challenges)|\.\/(attacks|attacks\/index|for-tests|hints|rubric|tasks))\.ts$/;
 
 /**
  * Replaces those imports of each chapter with empty stubs, because only some pages need them.
- * ../browser/run/load-scenarios.ts loads the runs and the challenges on demand.
+ * ../browser/run/load-scenarios.ts loads the runs and the challenges on demand, and
+ * ../browser/run/rubrics.ts has the rubrics. The stub of a rubric is undefined, so that code which
+ * reads it fails, instead of finding no checks.
  */
 const stubChapterExtras: Plugin = {
   name: 'without-runs',
@@ -27,7 +29,7 @@ const stubChapterExtras: Plugin = {
     });
     builder.onLoad({ filter: /./, namespace: 'left-out' }, () => ({
       contents:
-        'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, tasks = {}, attacks = [];',
+        'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, tasks = {}, attacks = [], rubric = undefined;',
     }));
   },
 };
@@ -47,8 +49,10 @@ export async function bundleSiteAssets(folder: string): Promise<void> {
   await Promise.all([
     bundle(['../html/site.css'], folder),
     bundle(['notebook.tsx'], join(folder, 'notebook'), { ...asModules, plugins }),
-    // A worker, and a page that cannot load modules, get the notebook in one piece.
+    // A page that cannot load modules gets the notebook in one piece.
     bundle(['notebook.tsx'], folder, { plugins }),
+    bundle(['run/violation-search-worker.ts'], folder, { plugins }),
+    bundle(['site-search/find-sections.ts'], folder, { format: 'esm' }),
     bundle(['frame.tsx', 'front.tsx', 'tour.tsx', 'recording.tsx', 'notebook.css'], folder),
     bundle(
       ['workshop/start.tsx', 'workshop/types.ts', 'workshop/grading-worker.ts'],

@@ -1,5 +1,6 @@
 // Runs of chapter 11 in which nodes are removed: a leader that removes itself, and a removed node that starts elections.
 
+import { candidatesDoNotDisruptLeader } from '../../../lib/checks/properties/membership.ts';
 import { fieldOf, no, yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
@@ -206,8 +207,9 @@ export const disturbed: Scenario = {
       A: { role: 'follower', currentTerm: 2 },
       D: { role: 'candidate', currentTerm: 2 },
     },
-    violates: 'A leader is not disturbed',
+    violates: candidatesDoNotDisruptLeader.name,
   },
+  violatedProperty: candidatesDoNotDisruptLeader,
 };
 
 export const undisturbed: Scenario = {

@@ -1,5 +1,6 @@
 // Runs in which nodes are slow or can't reach each other.
 
+import { votersHonorLeases } from '../../../lib/checks/properties/client.ts';
 import { fieldOf, noNode } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
@@ -219,9 +220,10 @@ const brokenLink: Scenario = {
   whyNot: [{ A: 'A has only its own vote.', B: 'B is not a candidate.' }],
   outcome: {
     says: 'One broken link has deposed two leaders.',
-    violates: 'A node that hears from a leader does not vote',
+    violates: votersHonorLeases.name,
     nodes: { A: { role: 'candidate', currentTerm: 3 }, C: { role: 'follower', currentTerm: 3 } },
   },
+  violatedProperty: votersHonorLeases,
 };
 
 const brokenLinkWithPreVote: Scenario = {

@@ -35,6 +35,7 @@ import { formatRulePart } from '../panels/part-picker.tsx';
 import { isAboutNodes } from '../panels/question.tsx';
 import { openRecording } from '../recording/open.ts';
 import { ClusterView } from '../stage/cluster-view.tsx';
+import { alertError, loadOnDemand } from '../platform/on-demand.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 
 interface Props extends Figure {
@@ -45,9 +46,6 @@ interface Props extends Figure {
   /** True in the lesson of another chapter, where a link has to name the figure's chapter. */
   readonly isBorrowed?: boolean;
 }
-
-const alertError = (error: unknown) =>
-  alert(error instanceof Error ? error.message : String(error));
 
 export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   const { original, marker } = figure;
@@ -110,7 +108,7 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
 
     // A stress recording or a cluster's log has its own view. Any other file must be a trace.
     if (box.current && (await openRecording(file, box.current))) return;
-    const { readLiveRunFromFile } = await import('../run/open-trace.ts');
+    const { readLiveRunFromFile } = await loadOnDemand(import('../run/open-trace.ts'));
     change({ live: await readLiveRunFromFile(file, chapters), step: 0 });
   };
 

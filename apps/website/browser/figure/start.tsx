@@ -13,6 +13,7 @@ import { isEmbedded } from '../lecture/embed.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { createLiveRun, playLiveRun } from '../run/live-run.ts';
 import { LiveFigure } from './live.tsx';
+import { loadOnDemand } from '../platform/on-demand.tsx';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 import { replaceStillPicture } from '../platform/still-picture.ts';
 import { loadChapterScenarios } from '../run/load-scenarios.ts';
@@ -41,7 +42,11 @@ function readMarkerBefore(placeholder: Element) {
 }
 
 async function loadRun(folder: string, name: string, linkedRun: string | null) {
-  if (folder === 'myths') return (await import('../run/myth.ts')).readMythRunFromPage(name);
+  if (folder === 'myths') {
+    const { readMythRunFromPage } = await loadOnDemand(import('../run/myth.ts'));
+    return readMythRunFromPage(name);
+  }
+
   const withoutScenarios = chapters.find((each) => each.name === folder);
   const chapter = withoutScenarios && (await loadChapterScenarios(withoutScenarios, linkedRun));
   const scenario = chapter && listAllScenarios(chapter).find((each) => each.name === name);
@@ -53,7 +58,7 @@ async function loadFigure(placeholder: Element, path: string, linkedRun: string 
   const marker = readMarkerBefore(placeholder);
   const [run, teaching] = await Promise.all([
     loadRun(folder, name, linkedRun),
-    marker && invitationsIn(folder),
+    marker && loadOnDemand(invitationsIn(folder)),
   ]);
   if (!run) return undefined;
 

@@ -3,84 +3,40 @@
 // right where the reader asks for it.
 
 import { render } from 'preact';
-import { useMemo, useState } from 'preact/hooks';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
-import { describeMissingPart } from '../../../../lib/search/missing-part.ts';
-import { countPrologueSteps } from '../../../../lib/trace/trace.ts';
-import { openRunLink } from '../run/address.ts';
-import { buildBrokenRun, hasBrokenRun, formatBrokenRunName } from '../run/broken-run.ts';
+import { hasBrokenRun, isFindingLinked } from '../run/finding.ts';
 import { isEmbedded } from '../lecture/embed.ts';
+import { LoadFailureNotice } from '../platform/on-demand.tsx';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
-import { playLiveRun } from '../run/live-run.ts';
-import { LiveFigure } from './live.tsx';
+import type { BrokenRunPickerProps } from './broken-run-picker.tsx';
 
-interface Props {
-  readonly chapter: Chapter;
-  /** The findings about one rule. */
-  readonly findings: readonly MissingPartResult[];
-  /** The part of the page's address after `#`. */
-  readonly address: string;
-}
-
-const isLinked = (finding: MissingPartResult, address: string) =>
-  new URLSearchParams(address).get('run') === formatBrokenRunName(finding);
-
-function BrokenRunPicker({ chapter, findings, address }: Props) {
-  const linkedPosition = findings.findIndex((each) => isLinked(each, address));
-  const [selected, setSelected] = useState(linkedPosition < 0 ? 0 : linkedPosition);
-  const finding = findings[selected];
-  const live = useMemo(() => finding && buildBrokenRun(chapter, finding), [finding]);
-  const hasLink = finding !== undefined && isLinked(finding, address);
-  const linkProps = useMemo(() => live && hasLink && openRunLink(address, live.chapter), [live]);
-
-  return (
-    <div class="broken-run">
-      {findings.length > 1 && (
-        <select
-          aria-label="What is missing"
-          onChange={({ currentTarget }) => setSelected(currentTarget.selectedIndex)}
-        >
-          {findings.map((each, index) => (
-            <option key={index} selected={index === selected}>
-              {describeMissingPart(chapter, each)}
-            </option>
-          ))}
-        </select>
-      )}
-      {live && (
-        <LiveFigure
-          key={selected}
-          original={{ live, step: countPrologueSteps(playLiveRun(live).trace) }}
-          {...linkProps}
-        />
-      )}
-    </div>
-  );
-}
+/** Resolves to undefined if the download fails. */
+const loadPicker = () => import('./broken-run-picker.tsx').catch(() => undefined);
 
 /**
  * In a lesson, makes the links to "What breaks without it" open the run in place. On that page
  * itself, gives each rule a button. Returns true if the address leads to a run, which is then open.
  */
-export function startWhatBreaks(
+export async function startWhatBreaks(
   chapter: Chapter,
   allFindings: readonly MissingPartResult[],
   address: string,
-): boolean {
-  let hasOpenedLink = false;
+): Promise<boolean> {
+  let openingLink: Promise<void> | undefined;
   for (const { opener, rule, section } of listOpeners()) {
     const findings = allFindings.filter((each) => each.rule === rule && hasBrokenRun(each));
     if (findings.length === 0) continue;
 
     const toggle = attachRun(opener, section, { chapter, findings, address });
-    if (!hasOpenedLink && findings.some((each) => isLinked(each, address))) {
-      hasOpenedLink = true;
+    if (!openingLink && findings.some((each) => isFindingLinked(each, address))) {
       section.closest('details')?.setAttribute('open', '');
-      toggle();
+      openingLink = toggle();
     }
   }
-  return hasOpenedLink;
+
+  await openingLink;
+  return openingLink !== undefined;
 }
 
 /** Yields a link or a new button for each rule, with the `section` below which its run opens. */
@@ -99,26 +55,43 @@ function* listOpeners(): Generator<{ opener: HTMLElement; rule: string; section:
 }
 
 /** Makes a click on `opener` show or hide the run. Returns a function that does the same. */
-function attachRun(opener: HTMLElement, section: Element, props: Props): () => void {
+function attachRun(
+  opener: HTMLElement,
+  section: Element,
+  props: BrokenRunPickerProps,
+): () => Promise<void> {
   // A link is already in the page, but a new button from `listOpeners` is not.
   if (!opener.isConnected) section.after(opener);
 
+  // The download starts as soon as the opener is shown, so that a click need not wait for it. In a
+  // lesson, that is when the reader unfolds the rules.
+  const fold = section.closest('details:not([open])');
+  if (fold) fold.addEventListener('toggle', () => void loadPicker());
+  else void loadPicker();
+
   const box = document.createElement('div');
-  const toggle = () => {
+  render(<p role="status">Loading the run…</p>, box);
+
+  const toggle = async () => {
     opener.ariaExpanded = String(!box.isConnected);
     if (box.isConnected) return box.remove();
 
     // The run opens below the section that contains a link, or right below a button.
     const elementAbove = section.contains(opener) ? section : opener;
     elementAbove.after(box);
-    render(<BrokenRunPicker {...props} />, box);
-    if (!isEmbedded()) requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
+    const picker = await loadPicker();
+    render(picker ? <picker.BrokenRunPicker {...props} /> : <LoadFailureNotice />, box);
+
+    // The reader may have closed the run again while it was loading.
+    if (box.isConnected && !isEmbedded()) {
+      requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
+    }
   };
 
   opener.ariaExpanded = 'false';
   opener.addEventListener('click', (event) => {
     event.preventDefault();
-    toggle();
+    void toggle();
   });
   return toggle;
 }

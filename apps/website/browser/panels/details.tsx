@@ -24,6 +24,7 @@ import { runsOnRealCluster } from '../run/real-cluster.ts';
 import { RulesPanel } from './rules.tsx';
 import { describeRuleDifferences, listRunRules, listTaughtRules } from './run-rules.ts';
 import { downloadFile } from '../platform/download.ts';
+import { alertError, loadOnDemand } from '../platform/on-demand.tsx';
 import { searchedNodes } from '../run/violation-search.ts';
 import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';
@@ -65,7 +66,7 @@ export function DetailsPanel(props: Props) {
   const isLeftToStudent = (ruleName: string) => studentNode && chapter.tasks?.[ruleName];
 
   const save = async () => {
-    const { formatTraceUnchecked } = await import('../../../../lib/trace/format.ts');
+    const { formatTraceUnchecked } = await loadOnDemand(import('../../../../lib/trace/format.ts'));
     downloadFile(`${live.scenario.name}.trace.jsonl`, formatTraceUnchecked(played.trace));
   };
 
@@ -109,7 +110,11 @@ export function DetailsPanel(props: Props) {
       )}
       <section class="others" aria-label="Other runs">
         {hasChapterRules && (
-          <button type="button" title="For the stepper in the terminal" onClick={() => void save()}>
+          <button
+            type="button"
+            title="For the stepper in the terminal"
+            onClick={() => void save().catch(alertError)}
+          >
             Save this run
           </button>
         )}

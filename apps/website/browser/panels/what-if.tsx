@@ -9,6 +9,7 @@ import { PartPicker } from './part-picker.tsx';
 import type { SearchUpdate } from '../run/violation-search.ts';
 import { startViolationSearch } from '../run/violation-search.ts';
 import { isFromDisk } from '../platform/from-disk.tsx';
+import { LoadFailureNotice } from '../platform/on-demand.tsx';
 
 interface Props {
   readonly chapter: Chapter;
@@ -21,12 +22,14 @@ interface Props {
 
 export function WhatIf({ chapter, without, toggle, show }: Props) {
   // Undefined before a search, then the count of states searched so far, and at last the result.
-  const [update, setUpdate] = useState<SearchUpdate>();
+  const [update, setUpdate] = useState<SearchUpdate | 'failed'>();
   const stopWorker = useRef<() => void>(undefined);
 
   const startSearch = () => {
     setUpdate({ states: 0 });
-    stopWorker.current = startViolationSearch({ chapter: chapter.name, without }, setUpdate);
+    stopWorker.current = startViolationSearch({ chapter: chapter.name, without }, setUpdate, () =>
+      setUpdate('failed'),
+    );
   };
   const resetSearch = () => {
     stopWorker.current?.();
@@ -61,6 +64,8 @@ export function WhatIf({ chapter, without, toggle, show }: Props) {
         </button>
       );
     }
+
+    if (update === 'failed') return <LoadFailureNotice />;
 
     const isSearching = 'states' in update;
     if (isSearching) {

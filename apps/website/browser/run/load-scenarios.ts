@@ -4,6 +4,7 @@
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import { loadOnDemand } from '../platform/on-demand.tsx';
 
 /**
  * Returns the chapter with the scenarios of its lesson. An old link may name a `wanted` scenario
@@ -14,19 +15,21 @@ export async function loadChapterScenarios(
   wanted: string | null,
 ): Promise<Chapter> {
   const { name } = chapter;
-  const { scenarios } = (await import(
-    `../../../../chapters/${name}/scenarios/index.ts`
+  const { scenarios } = (await loadOnDemand(
+    import(`../../../../chapters/${name}/scenarios/index.ts`),
   )) as Chapter;
   const lessonSuffices = wanted === null || scenarios.some((each) => each.name === wanted);
   const hasTestScenarios = chapter.testScenarios !== undefined;
   if (lessonSuffices || !hasTestScenarios) return { ...chapter, scenarios };
-  const forTests = (await import(`../../../../chapters/${name}/scenarios/for-tests.ts`)) as Chapter;
+  const forTests = (await loadOnDemand(
+    import(`../../../../chapters/${name}/scenarios/for-tests.ts`),
+  )) as Chapter;
   return { ...chapter, scenarios, testScenarios: forTests.testScenarios ?? [] };
 }
 
 export async function loadChapterChallenges({ name }: Chapter): Promise<readonly Challenge[]> {
-  const { challenges = [] } = (await import(
-    `../../../../chapters/${name}/scenarios/challenges.ts`
+  const { challenges = [] } = (await loadOnDemand(
+    import(`../../../../chapters/${name}/scenarios/challenges.ts`),
   )) as Chapter;
   return challenges;
 }

@@ -4,7 +4,7 @@
 import { UndecodableFile } from '../../../../lib/files/decode.ts';
 import { findMismatchStep } from '../../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
-import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
+import { listChapterProperties, resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import { describeFileTooLarge } from '../../../../lib/files/saved-text.ts';
 import { maxTraceBytes, parseTrace } from '../../../../lib/trace/format.ts';
@@ -14,6 +14,7 @@ import { openFileAsSource } from '../platform/file-source.ts';
 import type { LiveRun } from './live-run.ts';
 import { createLiveRun } from './live-run.ts';
 import { RecordedNode } from './recorded-node.ts';
+import { withRubric } from './rubrics.ts';
 
 /** The run in a reader's file, gzipped or not. Throws if it is no trace. */
 export async function readLiveRunFromFile(
@@ -39,13 +40,20 @@ export async function readLiveRunFromFile(
 export function parseLiveRun(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
   const trace = normalizeTrace(parseTrace(text, name));
   const { header } = trace;
-  const chapter = chapters.find((each) => each.name === header.chapter);
+  const chaptersWithRubrics = chapters.map(withRubric);
+  const chapter = chaptersWithRubrics.find((each) => each.name === header.chapter);
   if (!chapter) {
     throw new Error(`The trace ${name} refers to chapter ${header.chapter}, which does not exist.`);
   }
 
+  // A run may violate a property of another chapter, so we prefer its own, but look in all.
+  const violatedProperty = [chapter, ...chaptersWithRubrics]
+    .flatMap(listChapterProperties)
+    .find((property) => property.name === header.outcome.violates);
+  const scenario = { ...buildScenario(trace), ...(violatedProperty && { violatedProperty }) };
+
   const live = {
-    ...createLiveRun(chapter, buildScenario(trace)),
+    ...createLiveRun(chapter, scenario),
     without: header.without ? [header.without] : [],
   };
   // A trace from the grader shows what a student's node did, which our node may not reproduce.

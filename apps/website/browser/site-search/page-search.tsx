@@ -1,5 +1,6 @@
 // The search box of every page, and its results. The search runs in the browser, on the list of
-// sections in `search.json`, which is fetched when the box first gets the focus.
+// sections in `search.json`, which is fetched when the box first gets the focus. So is the code
+// that searches it.
 //
 // Read this folder in this order:
 // 1. search-words.ts reduces a text to the terms that the search compares.
@@ -7,14 +8,26 @@
 // 3. passage.ts links to the best paragraph of a section, and scrolls there.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { SectionSearchResult, SearchSection } from './find-sections.ts';
-import { createSectionSearch } from './find-sections.ts';
+import type { createSectionSearch, SectionSearchResult, SearchSection } from './find-sections.ts';
 import { isFromDisk, NeedsServer } from '../platform/from-disk.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 import { formatPassageAddress, showPassage } from './passage.ts';
 
 const linkTo = ({ address, passage }: SectionSearchResult) =>
   siteUrl(formatPassageAddress(address, passage));
+
+/**
+ * frame.js must also run from a disk, so it is no module, and esbuild can't split it. That's why
+ * find-sections.ts is bundled separately, and imported by its URL.
+ */
+async function downloadSearch() {
+  const codeUrl = new URL(siteUrl('find-sections.js'), location.href).href;
+  const [code, response] = await Promise.all([
+    import(codeUrl) as Promise<{ createSectionSearch: typeof createSectionSearch }>,
+    fetch(siteUrl('search.json')),
+  ]);
+  return code.createSectionSearch((await response.json()) as SearchSection[]);
+}
 
 export function PageSearch() {
   const [search, setSearch] = useState<ReturnType<typeof createSectionSearch>>();
@@ -28,8 +41,7 @@ export function PageSearch() {
   const loadSearch = async () => {
     // A page that was opened from a file, without a server, may not fetch anything.
     if (search || isFromDisk()) return;
-    const response = await fetch(siteUrl('search.json'));
-    const loaded = createSectionSearch((await response.json()) as SearchSection[]);
+    const loaded = await downloadSearch();
     // The state is itself a function, which the setter would call if we passed it directly.
     setSearch(() => loaded);
   };
@@ -93,7 +105,7 @@ export function PageSearch() {
   const explainNoResults = () => {
     if (isFromDisk()) return <NeedsServer what="The search" />;
     if (search) return 'Nothing found';
-    return hasFailed ? 'The search could not be loaded.' : 'Loading…';
+    return hasFailed ? 'The search could not be loaded. Reload the page.' : 'Loading…';
   };
 
   return (

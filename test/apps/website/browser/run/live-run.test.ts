@@ -27,10 +27,8 @@ import {
   parseRunAddress,
 } from '../../../../../apps/website/browser/run/address.ts';
 import { readKnownFindings } from '../../../../../apps/generate/walkthroughs/known-findings.ts';
-import {
-  buildBrokenRun,
-  hasBrokenRun,
-} from '../../../../../apps/website/browser/run/broken-run.ts';
+import { buildBrokenRun } from '../../../../../apps/website/browser/run/broken-run.ts';
+import { hasBrokenRun } from '../../../../../apps/website/browser/run/finding.ts';
 import { freshClusterScenario } from '../../../../../apps/website/browser/run/fresh-cluster.ts';
 import type { LiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';

@@ -1,0 +1,28 @@
+// A page loads some of its code only when the reader asks for it. By then, the network may be gone,
+// or the website may have been updated. This file gives all such failures one message.
+
+/** A browser may remember that an import has failed, so only a reload is sure to try it again. */
+const loadFailureMessage =
+  'This part of the page could not be loaded. Check your connection, and reload the page.';
+
+export class LoadFailure extends Error {}
+
+/** Waits for an `import()`. If that fails, throws a `LoadFailure` with the message above. */
+export async function loadOnDemand<Module>(loading: Promise<Module>): Promise<Module> {
+  try {
+    return await loading;
+  } catch (error) {
+    throw new LoadFailure(loadFailureMessage, { cause: error });
+  }
+}
+
+export function LoadFailureNotice() {
+  return (
+    <p class="warning" role="alert">
+      {loadFailureMessage}
+    </p>
+  );
+}
+
+export const alertError = (error: unknown): void =>
+  alert(error instanceof Error ? error.message : String(error));

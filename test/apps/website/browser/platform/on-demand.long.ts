@@ -1,0 +1,149 @@
+// A lesson loads only what its figures need, and the rest when the reader asks for it.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { chapters } from '../../../../../chapters/chapters.ts';
+import { openDetails, openWhatBreaks, pressButton, visit, waitForFigures } from '../in-browser.ts';
+
+const lesson = 'chapters/03-voting/index.html';
+const failureMessage = 'This part of the page could not be loaded.';
+const searchButton = 'Find the shortest run that breaks something';
+
+/** For each large part of the code, a text that only it has, and that survives minification. */
+const markers = {
+  rubrics: 'A node loses track of its vote.',
+  exhaustiveSearch: 'the search cannot repeat a step',
+  siteSearch: 'MiniSearch',
+};
+
+/** Returns a function that lists the parts in the scripts that the page has fetched since. */
+function watchLoadedParts(page, folder) {
+  const scripts = [];
+  page.on('request', (request) => {
+    const { pathname } = new URL(request.url());
+    if (pathname.endsWith('.js')) scripts.push(readFileSync(join(folder, pathname), 'utf8'));
+  });
+  return () =>
+    Object.keys(markers).filter((part) => scripts.some((text) => text.includes(markers[part])));
+}
+
+/** Opens a page in another tab, where a failed download is no error of the test. */
+async function openInNewTab(page, url) {
+  const tab = await page.context().newPage();
+  await tab.goto(url);
+  await waitForFigures(tab);
+  return tab;
+}
+
+const blank = { address: 'about:blank', hasOwnPage: true };
+
+visit(
+  'no lesson loads the rubrics or a search before the first click',
+  blank,
+  async (t, _, page, { address, folder }) => {
+    const listLoadedParts = watchLoadedParts(page, folder);
+
+    for (const { name } of chapters) {
+      await page.goto(`${address}chapters/${name}/index.html`, { waitUntil: 'networkidle' });
+
+      t.deepEqual(listLoadedParts(), [], name);
+    }
+  },
+);
+
+visit(
+  'a lesson loads each of those parts when the reader asks for it',
+  blank,
+  async (t, live, page, { address, folder }) => {
+    const listLoadedParts = watchLoadedParts(page, folder);
+    await page.goto(address + lesson);
+
+    await openWhatBreaks(page, 'what-breaks.html#grant-vote');
+    await page.locator('.broken-run .live').waitFor();
+    t.deepEqual(listLoadedParts(), ['rubrics']);
+
+    await page.getByRole('searchbox').fill('quorum');
+    await page.locator('search a').first().waitFor();
+    t.deepEqual(listLoadedParts(), ['rubrics', 'siteSearch']);
+
+    await openDetails(live);
+    const workerStarted = page.waitForEvent('worker', (worker) => worker.url().endsWith('.js'));
+    await pressButton(live, searchButton);
+    await workerStarted;
+    await live.getByText(/[1-9][\d,]* states searched|nothing breaks/).waitFor();
+    t.deepEqual(listLoadedParts(), Object.keys(markers));
+  },
+);
+
+visit(
+  'a click on what breaks shows that the run is loading, and then opens it',
+  { address: lesson, hasOwnPage: true },
+  async (t, _, page) => {
+    await waitForFigures(page);
+    const heldRequest = new Promise((resolve) => {
+      void page.route('**/broken-run-picker-*.js', resolve);
+    });
+
+    await openWhatBreaks(page, 'what-breaks.html#grant-vote');
+    await page.getByText('Loading the run…').waitFor();
+    await (await heldRequest).continue();
+    await page.locator('.broken-run .live').waitFor();
+
+    t.equal(await page.getByText('Loading the run…').count(), 0);
+  },
+);
+
+visit(
+  'if the network is gone, each part says that it could not be loaded',
+  blank,
+  async (t, _, page, { address }) => {
+    const tab = await openInNewTab(page, address + lesson);
+    const live = tab.locator('.live').first();
+    await tab.context().route('**/*.js', (route) => route.abort());
+
+    await openWhatBreaks(tab, 'what-breaks.html#grant-vote');
+    await tab.locator('details').getByText(failureMessage).waitFor();
+
+    await tab.getByRole('searchbox').fill('quorum');
+    await tab.getByText('The search could not be loaded.').waitFor();
+    await tab.keyboard.press('Escape');
+
+    await openDetails(live);
+    await pressButton(live, searchButton);
+    await live.getByText(failureMessage).waitFor();
+
+    const alerted = tab.waitForEvent('dialog').then(async (dialog) => {
+      await dialog.dismiss();
+      return dialog.message();
+    });
+    await pressButton(live, 'Save this run');
+    t.ok((await alerted).startsWith(failureMessage));
+  },
+);
+
+visit(
+  'a lesson whose runs cannot be loaded says so, and keeps its pictures',
+  blank,
+  async (t, _, page, { address }) => {
+    const tab = await page.context().newPage();
+    await tab.route('**/scenarios-*.js', (route) => route.abort());
+
+    await tab.goto(address + lesson);
+    await tab.getByText(failureMessage).waitFor();
+
+    t.ok(await tab.locator('main img[src*=".step-"]').first().isVisible());
+  },
+);
+
+visit(
+  'a lesson that was opened as a file still shows what breaks without a rule',
+  blank,
+  async (t, _, page, { folder }) => {
+    const tab = await openInNewTab(page, pathToFileURL(join(folder, lesson)).href);
+
+    await openWhatBreaks(tab, 'what-breaks.html#start-election');
+
+    t.match(await tab.locator('.broken-run .live header').innerText(), /start-election/);
+  },
+);
