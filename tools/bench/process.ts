@@ -9,6 +9,9 @@ import { text } from 'node:stream/consumers';
 /** Memory is sampled often enough to catch the type checker, which lives for about 200 ms. */
 const sampleEveryMs = 50;
 
+/** Reading a tree of many processes is slow, so it gets at most this share of one core. */
+const samplingShare = 0.02;
+
 /** The unit of times in /proc. */
 const ticksPerSecond = 100;
 
@@ -36,8 +39,13 @@ export async function measureProcess(
   const child = spawn(process.execPath, args, { cwd, env: userEnv });
 
   let peakMegabytes = 0;
+  let nextSampleAtMs = 0;
   const sampling = setInterval(() => {
+    const nowMs = performance.now();
+    if (nowMs < nextSampleAtMs) return;
+
     peakMegabytes = Math.max(peakMegabytes, readTreeMegabytes(child.pid));
+    nextSampleAtMs = nowMs + (performance.now() - nowMs) / samplingShare;
   }, sampleEveryMs);
   const [stdout, stderr] = await Promise.all([
     text(child.stdout),
