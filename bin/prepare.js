@@ -18,6 +18,11 @@ function canWrite() {
   }
 }
 
+/** apps/cli/init/tarball-cache.ts describes this folder. */
+function emptyTarballCache() {
+  rmSync(join(root, 'node_modules/.cache/raft-notebook-tarball'), { recursive: true, force: true });
+}
+
 // The first `npx raft-notebook` in a checkout links it into npx's cache, and gets here. The command compiles what it needs.
 const isOwnNpx =
   process.env.npm_command === 'exec' && `${process.env.INIT_CWD}${sep}`.startsWith(root + sep);
@@ -29,6 +34,11 @@ if (existsSync(join(root, 'tools')) && canWrite() && !isOwnNpx) {
       'This version of npm cannot build raft-notebook during a global install. Create a tarball with `npm pack URL`, and then install the tarball.',
     );
     process.exit(2);
+  }
+  // A tarball that `init` packs during this build may lack files, so it must not be reused.
+  if (!process.env.RAFT_NOTEBOOK_PACKS_FOR_INIT) {
+    emptyTarballCache();
+    process.on('exit', emptyTarballCache);
   }
   rmSync(join(root, 'dist'), { recursive: true, force: true });
   require('./refresh.js');

@@ -33,15 +33,16 @@ export function computeCheckoutFingerprint(checkout: string, projects: readonly 
     if (!existsSync(fullPath)) return;
 
     const stats = statSync(fullPath);
+    const realPath = realpathSync(fullPath);
     if (stats.isFile()) {
       // The time gives away an edit that was made and undone while the package was being built.
       const contents = hash('sha256', readFileSync(fullPath));
-      lines.push(JSON.stringify([path, stats.mode, stats.mtimeMs, contents]));
+      // The real path tells a file from a link to one, which npm doesn't pack.
+      lines.push(JSON.stringify([path, realPath, stats.mode, stats.mtimeMs, contents]));
     }
     if (!stats.isDirectory()) return;
 
     // Links may lead to one folder twice, or in a circle.
-    const realPath = realpathSync(fullPath);
     lines.push(JSON.stringify([path, realPath]));
     if (visitedFolders.has(realPath)) return;
 

@@ -7,7 +7,8 @@
 // - ID.building is the "claim" of a build that is under way, and becomes that build's tarball.
 //
 // Two builds at once delete each other's files in dist/, so either tarball may be incomplete, and
-// neither is kept. The later build finds the earlier one's claim, and deletes it.
+// neither is kept. The later build finds the earlier one's claim, and deletes it. A build that
+// `init` didn't start, as in `npm install`, has no claim, and empties the cache (bin/prepare.js).
 
 import { hash, randomUUID } from 'node:crypto';
 import {

@@ -1,6 +1,7 @@
 // `init` reuses a checkout's latest tarball. These tests use a tiny stand-in for a checkout. Most of
 // them also replace `npm pack`, with a function that writes "build 1", "build 2", and so on.
 
+import { execFileSync } from 'node:child_process';
 import {
   appendFileSync,
   chmodSync,
@@ -17,6 +18,7 @@ import { dirname, join } from 'node:path';
 import test from 'tape';
 import { computeCheckoutFingerprint } from '../../../../apps/cli/init/checkout-fingerprint.ts';
 import { reuseOrPack, tarballCacheFolder } from '../../../../apps/cli/init/tarball-cache.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { runCliIn } from '../command.ts';
@@ -116,6 +118,18 @@ test('an edit behind a link is noticed, and a circle of links does no harm', (t)
   t.end();
 });
 
+test('replacing a file by a link to the same file counts as a change', (t) => {
+  const { init, pathOf } = createCheckout(t);
+  const moved = join(createEmptyFolder(t), 'log.ts');
+  init();
+
+  renameSync(pathOf('lib/log.ts'), moved);
+  symlinkSync(moved, pathOf('lib/log.ts'));
+
+  t.equal(init(), 'build 2');
+  t.end();
+});
+
 test('a tarball is not kept if the checkout was edited during its build', (t) => {
   const { init, write } = createCheckout(t);
 
@@ -181,8 +195,28 @@ test('of two builds that overlap, each serves its own project, and neither is ke
   t.end();
 });
 
+/** Gives the checkout our real script for `prepare`, with nothing to build. */
+function addPrepareScript({ write }) {
+  write('bin/prepare.js', readPackageFile('bin/prepare.js'));
+  for (const file of ['bin/node-version.js', 'bin/refresh.js', 'tools/build.js']) write(file, '');
+}
+
+test('a tarball is not kept if npm builds the checkout at the same time', (t) => {
+  const checkout = createCheckout(t);
+  addPrepareScript(checkout);
+
+  checkout.init(() => execFileSync(process.execPath, [checkout.pathOf('bin/prepare.js')]));
+
+  t.deepEqual([checkout.init(), checkout.init()], ['build 2', 'build 2']);
+  t.end();
+});
+
 longTest('`init` reuses the tarball of `npm pack`, even for projects inside the checkout', (t) => {
-  const { folder, pathOf } = createCheckout(t);
+  const { folder, pathOf, write } = createCheckout(t);
+  const manifest = JSON.parse(readFileSync(pathOf('package.json'), 'utf8'));
+  const scripts = { prepare: 'node bin/prepare.js' };
+  write('package.json', JSON.stringify({ ...manifest, scripts }));
+  addPrepareScript({ write });
   const isBuiltFor = (project) =>
     runCliIn(folder, ['init', project, '--course', '--from', '.']).stdout.includes('Building');
   const readTarball = (project) =>
