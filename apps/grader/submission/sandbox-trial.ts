@@ -3,6 +3,7 @@
 // commands in the sandbox first, and refuses to grade if they don't work there.
 
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
+import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { findSandboxProblem, isCommandAvailableInSandbox } from './bubblewrap.ts';
@@ -67,17 +68,19 @@ export async function assertSomeProgramStarts(
   // Add a period, unless the failure already ends a sentence.
   const sentence = firstFailure.replace(/(?<![.?!…])$/, '.');
   throw refuseCommands(
-    `no submission starts in the sandbox, which may lack a file that the commands need. ${sentence}`,
+    `no submission starts in the sandbox. ${sentence} If that is no mistake in the program, the sandbox may lack a file that the commands need.`,
   );
 }
 
 /** A program has started if it can be built, and answers its first request. */
 async function findStartFailure({ submitted }: FoundProgram): Promise<string | undefined> {
+  let crashLocation: SourceLocation | undefined;
   try {
     const node = await loadSubmittedNode(submitted);
     try {
       node.init('A', ['B', 'C']);
     } finally {
+      crashLocation = node.startCrashLocation;
       node.stop();
     }
     return undefined;
@@ -87,6 +90,8 @@ async function findStartFailure({ submitted }: FoundProgram): Promise<string | u
       error instanceof LimitError ||
       error instanceof ContractError;
     if (!isProgramsFailure) throw error;
-    return error.message;
+
+    const location = error instanceof ProgramError ? error.location : crashLocation;
+    return location ? `${location.file}:${location.line}: ${error.message}` : error.message;
   }
 }

@@ -213,6 +213,7 @@ test('if `--exec` works for nobody in the sandbox, no grade is written', options
     'course/course.json': '{}',
     'class/ada/raft.py': raft,
     'class/bo/raft.py': raft,
+    'class/cy/typo.py': '\ndef (',
     'start.sh': 'exec python3 raft.py',
   });
   // A relative entry of PATH finds this command in the teacher's folder, but not in the sandbox.
@@ -226,6 +227,10 @@ test('if `--exec` works for nobody in the sandbox, no grade is written', options
     [gradeClass(home, usesHiddenFile), /no submission starts.* ada fails with: .*start\.sh/],
     [grade(home, [...one, ...usesHiddenFile]), /no submission starts/],
     [
+      grade(home, [...one.with(0, 'class/cy'), '--exec', 'python3 typo.py']),
+      /fails with: typo\.py:2: .*SyntaxError/,
+    ],
+    [
       grade(join(home, 'class/bo'), [
         '.',
         '--chapter',
@@ -234,7 +239,7 @@ test('if `--exec` works for nobody in the sandbox, no grade is written', options
         '../../course',
         ...usesHiddenFile,
       ]),
-      /need\. The current folder fails with: /,
+      /sandbox\. The current folder fails with: /,
     ],
   ];
 
