@@ -105,7 +105,9 @@ function withWrongChapterNote(
 
   const details = `The grader expected your version of ${exerciseFile(assignment)}, but your node has the same name as another chapter's node. If this is the right file, rename the node's variable, for example to myNode. The grader will then show why the tests fail.`;
   const problem = { says, facts: [details], code: [] };
-  return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
+  const wasTooSlow = results.some((result) => result.wasTooSlow);
+  const failure = { doubt: says, details, problem, ...(wasTooSlow && { wasTooSlow }) };
+  return failAllTests(assignment, says, failure);
 }
 
 function buildLoadProblem(

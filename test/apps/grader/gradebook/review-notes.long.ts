@@ -58,6 +58,13 @@ test("another chapter's file is listed, and its student is told", async (t) => {
   t.match(read('renamed.txt'), /needs the field `votedFor`/, 'a renamed node gets the verdict');
 });
 
+test("an earlier chapter's solution gets the notice once, and no run to debug", async (t) => {
+  const { read } = await gradeClass('4', { 'ada.ts': solutionText(chapterNamed('03-voting')) });
+
+  t.equal(read('ada.txt').match(/belongs to chapter 3/g).length, 1);
+  t.doesNotMatch(read('ada.txt'), /See this run|Place:|because the safety test/);
+});
+
 test("another chapter's node is listed, but is graded like any other", async (t) => {
   const { table, toCheck, read } = await gradeClass('7', {
     'ada.ts': solutionText(chapterNamed('06-partitions')),
