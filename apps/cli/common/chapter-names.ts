@@ -2,7 +2,7 @@
 // command doesn't wait for chapters that it doesn't need.
 
 import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import { isOwnChapterFolder } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -47,9 +47,10 @@ const isNumber = (input: string) => /^\d+$/.test(input);
  */
 export function isOwnChapterPath(input: string): boolean {
   if (input === '' || findChapterName(input)) return false;
+  if (isOwnChapterFolder(input)) return true;
 
-  // A path with a slash can't be a name, so the loader should say what is wrong with it.
-  return isOwnChapterFolder(input) || /[\\/]/.test(input);
+  // The loader should say what is wrong with any other path, unless it ends in one of our names.
+  return /[\\/]/.test(input) && !findChapterName(basename(input));
 }
 
 /** Finds an own chapter in the project's chapters/ by its number or name. This runs no code. */
