@@ -233,7 +233,10 @@ async function gradeOneSubmission(
   // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
   const isSandboxed = commands ? asked.sandboxesCommands === true : !flags.allowUnsandboxed;
   const asksFirst = choice.path !== undefined && isSandboxed;
-  const report = await gradeAndCloseSubmission(submission, asked, {
+  // A student who checks their own project means the assigned files, whatever drafts lie nearby.
+  const isOwnCheck = choice.path === undefined && isForTerminal(flags);
+  const graded = isOwnCheck ? { ...submission, rivals: [] } : submission;
+  const report = await gradeAndCloseSubmission(graded, asked, {
     course,
     // A program that `--exec` starts has its own processes and its own limits, and needs no thread.
     workers: commands ? new Workers(0) : workers,

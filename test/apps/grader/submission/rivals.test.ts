@@ -8,6 +8,7 @@ import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { listAttackTests } from '../../../../lib/grader/score/score.ts';
 import { chapterNamed } from '../../../support.ts';
+import { envOutsideNpm } from '../../cli/command.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith } from '../handed-in.ts';
 
@@ -192,4 +193,22 @@ test('an import finds a helper that Canvas has renamed before its first dot', as
   const { points } = await gradeClass([download]);
 
   t.deepEqual(points, [4, 3]);
+});
+
+test("a better draft doesn't stop a student's own check, but stops a platform's grade", async (t) => {
+  const project = createFolderWith({
+    'chapters/01-roles/exercise.ts': earning(2),
+    'chapters/01-roles/draft.ts': earning(3),
+  });
+  const home = process.cwd();
+  process.chdir(project);
+  t.teardown(() => process.chdir(home));
+  // Under `npm test`, the project would be this checkout.
+  t.intercept(process, 'env', { value: envOutsideNpm });
+
+  const { text } = await grade();
+  const refusal = await grade('--format', 'classroom').catch((error) => error);
+
+  t.match(text, /2 of 4 points/);
+  t.match(refusal.message, /no grade, because 01-roles\/draft.ts could be meant/);
 });
