@@ -66,8 +66,12 @@ export class SimulatedNetwork {
   /** The message at an address. Throws ImpossibleAct when none is in flight there. */
   find(address: Address): Envelope {
     const { type, from, to, nth = 1 } = address;
-    const found = this.flight.filter(({ message }) => sameRoute(message, address))[nth - 1];
-    if (found) return found;
+    let seen = 0;
+    for (const envelope of this.flight) {
+      if (!sameRoute(envelope.message, address)) continue;
+      seen += 1;
+      if (seen === nth) return envelope;
+    }
 
     const routes = this.flight.map(
       ({ message }) => `${message.type} ${message.from}→${message.to}`,
