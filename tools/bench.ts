@@ -132,7 +132,7 @@ export const bench = createCommand(
     'alternate with another checkout, and add the ratios to its times; `init` rebuilds its dist/',
   )
   .addOption(otherBenchmark('--simulation', 'the simulator and the search, in memory'))
-  .addOption(otherBenchmark('--notebook', 'the notebook, in a browser'))
+  .addOption(new Option('--notebook', 'measure only the notebook, in a browser').conflicts('only'))
   .addOption(otherBenchmark('--workshop', 'the grading of an exercise in a browser'))
   .addOption(otherBenchmark('--cluster', 'a real cluster, and etcd if it is installed'))
   .addOption(otherBenchmark('--virtual-time', 'the speed and memory use of a lab in virtual time'))
@@ -158,7 +158,7 @@ async function runBenchmarks(flags: Flags): Promise<void> {
   if (flags.logs) return benchLogs(quick ? { gridCount: 10 } : {});
   if (flags.virtualTime) return benchVirtualTime();
   if (flags.watch) return benchWatch({ isShort: quick === true });
-  if (flags.notebook) return benchNotebook();
+  if (flags.notebook) return benchNotebook(against && readCheckout(against).path);
   if (flags.workshop) return benchWorkshop(rounds);
   if (flags.cluster) return benchCluster();
   if (quick) return benchQuickSample();
