@@ -445,8 +445,8 @@ async function performOrder(
     case 'heal':
       return processes.heal();
     case 'add':
-      // An empty founder takes itself for a voter. Any other node waits to hear from the leader.
-      if (processes.cluster.voters.includes(target)) assertNotDeleted(data, target);
+      // An empty node grants votes, even before it has heard that it is a voter.
+      assertNotDeleted(data, target);
       return processes.add(target);
     case 'remove':
       return processes.remove(target);

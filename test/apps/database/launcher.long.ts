@@ -156,6 +156,23 @@ test('a founder whose files were all deleted is not started, by a command or a r
   await assertRefused(t, launch(t, '--data', data), deletedNodeA);
 });
 
+test('an added node whose files were all deleted is not added again', async (t) => {
+  const data = createEmptyFolder(t);
+  const cluster = launch(t, '--data', data, '--nodes', '1');
+  await cluster.type('add B\n', /OK/);
+  await cluster.type('crash B\n', /OK/);
+
+  rmSync(join(data, 'B'), { recursive: true });
+  rmSync(join(data, 'B.receipt'));
+
+  // B is still a voter, and would vote for a candidate that lacks committed entries.
+  await cluster.type('add B\n', /are gone|OK|Still waiting/);
+  await cluster.stop();
+
+  t.match((await cluster.ended).output, /Node B has run before, but its files .* are gone/);
+  t.notOk(existsSync(join(data, 'B')), 'B has no new folder');
+});
+
 test('a cluster works on ports that `fetch` blocks', async (t) => {
   // Node A gets the blocked port 6665.
   const onBlockedPort = ['cluster', '--port', '6664'];
