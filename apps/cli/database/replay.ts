@@ -68,6 +68,11 @@ interface Flags extends CustomNodeFlags {
   readonly print?: true;
 }
 
+function parseStepFlag(text: string): number {
+  if (/^\d+$/.test(text)) return Number(text);
+  throw new UsageError(`\`--from\` expects the number of a step, but got '${text}'.`);
+}
+
 export const command = createSubcommand(
   'replay',
   "Replays a real cluster's recorded run in the simulator, and checks that the rules reproduce what the real nodes did.",
@@ -76,7 +81,7 @@ export const command = createSubcommand(
   .option(
     '--from <step>',
     `the step at which to open the run; up to ${maxTraceSteps} steps are shown`,
-    Number,
+    parseStepFlag,
   )
   .addOption(nodeOption())
   .addOption(execOption())

@@ -120,6 +120,7 @@ const mistakes: readonly Mistake[] = [
   [hint, '3 grant-vote 4', 'Allowed choices are 1, 2, 3.'],
 
   [progress, 'docs', 'Expected files such as docs/03-voting/exercise.ts.'],
+  [replay, '--from x', "`--from` expects the number of a step, but got 'x'."],
   [
     replay,
     '--data nowhere',
