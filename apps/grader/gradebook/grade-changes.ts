@@ -17,7 +17,7 @@ export interface GradeChange {
   readonly kind: (typeof kinds)[number];
   /** False if new work has the same grade as the old work. */
   readonly isOtherGrade: boolean;
-  /** The line for the teacher, as in `ada: 12 → 20, because the settings changed`. */
+  /** The line for the teacher, as in `ada: 12 → 20, because the work changed`. */
   readonly line: string;
 }
 
@@ -120,19 +120,19 @@ function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): G
 function describeCause(old: StoredRow, row: StoredRow): string {
   // A row without this hash is from an earlier release, and the release is part of the settings.
   if (old.contentHash === undefined) {
-    return 'because the settings changed, and possibly the work, too';
+    return 'because the settings or the grader changed, and possibly the work, too';
   }
 
   const haveSettingsChanged = old.gradingHash !== row.gradingHash || hasDataChanged(old, row);
   if (hasWorkChanged(old, row)) {
     return haveSettingsChanged
-      ? 'because the work and the settings changed'
+      ? 'because the work changed, and so did the settings or the grader'
       : 'because the work changed';
   }
 
-  // For the same work, another version of Python or Go counts as a change of the settings.
+  // For the same work, another version of Python or Go counts as a change of the grader.
   const hasToolChanged = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
-  if (haveSettingsChanged || hasToolChanged) return 'because the settings changed';
+  if (haveSettingsChanged || hasToolChanged) return 'because the settings or the grader changed';
 
   if (old.wasTooSlow) return 'because it timed out before';
   return old.needsRetry

@@ -79,6 +79,6 @@ test('a late submission replaces the first one, and still counts after a change 
 
   const outputWithNewPoints = followSection(course, 'Regrade');
 
-  // "ada: 35 / 35 → 40 / 40, because the settings changed"
+  // "ada: 35 / 35 → 40 / 40, because the settings or the grader changed"
   t.match(outputWithNewPoints, /ada: 35 \/ 35 → 40 \/ 40.*\n {2}bob: 35 \/ 35 → 40 \/ 40/);
 });
