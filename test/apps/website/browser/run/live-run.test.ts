@@ -203,8 +203,8 @@ function isShownByItsRun(chapter, finding) {
   return trace.steps.some(({ prologue }) => !prologue);
 }
 
-longTest('in chapters 1 to 6, each run on a "what breaks" page shows what the page says', (t) => {
-  for (const chapter of chapters.slice(0, 6)) {
+longTest('each run on a "what breaks" page shows what the page says', (t) => {
+  for (const chapter of chapters.filter(({ rulesFrom }) => !rulesFrom)) {
     const findings = readKnownFindings(chapter).filter(hasBrokenRun);
 
     const notShown = findings.filter((finding) => !isShownByItsRun(chapter, finding));
