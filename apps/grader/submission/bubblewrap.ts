@@ -8,6 +8,7 @@ import { isAbsolute } from 'node:path';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { pythonRestartScript } from '../../../lib/grader/child-process/start-over.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import { listWordsToCloseInheritedFiles } from './confine/inherited-files.ts';
 import { listSystemPaths, planMounts } from './confine/mounts.ts';
 import type { Toolchain } from './confine/toolchain-files.ts';
 import { findExecutable, findToolchain } from './confine/toolchain-files.ts';
@@ -48,8 +49,8 @@ function listGoCaches(): string[] {
 }
 
 /**
- * Returns `bwrap` and its options, to be followed by `--` and a command. Bubblewrap passes on the
- * variables that it was started with, so start it without the grader's.
+ * Returns the words that start `bwrap`, to be followed by `--` and a command. Bubblewrap passes on
+ * the variables that it was started with, so start it without the grader's.
  */
 export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: Sandbox): string[] {
   const { toolchain, writableFolders = [], workingFolder = '/', env } = contents;
@@ -62,6 +63,7 @@ export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: San
   const variables = Object.entries({ PATH: toolchain.searchPath, LD_LIBRARY_PATH, ...env });
 
   return [
+    listWordsToCloseInheritedFiles(),
     bwrap,
     // Root keeps its capabilities unless they are dropped, and could then undo any mount.
     ['--unshare-all', '--cap-drop', 'ALL', '--die-with-parent'],
@@ -81,8 +83,8 @@ export function tryInSandbox(
   toolchain: Toolchain,
   sandbox: Sandbox,
 ): string | undefined {
-  const [bwrap = '', ...options] = listSandboxWords({ toolchain }, sandbox);
-  const { status, stderr, error } = spawnSync(bwrap, [...options, '--', '/bin/sh', '-c', script], {
+  const [file = '', ...options] = listSandboxWords({ toolchain }, sandbox);
+  const { status, stderr, error } = spawnSync(file, [...options, '--', '/bin/sh', '-c', script], {
     env: {},
     encoding: 'utf8',
   });

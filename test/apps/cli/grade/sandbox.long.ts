@@ -302,3 +302,21 @@ test("the command that debugs somebody's Python program asks before it runs it",
   t.ok(existsSync(markerFile));
   t.end();
 });
+
+test("a program doesn't get a file that the grader's caller has left open", options, (t) => {
+  const home = createFolderWith({
+    'key.txt': 'a stand-in for an answer key',
+    'ada/raft.py': 'import os\nraise Exception(os.read(40, 50))\n',
+  });
+  const command = [process.execPath, cliPath, 'grade', 'ada/raft.py', '--chapter', 'elect'];
+
+  const { stdout } = spawnSync('bash', ['-c', '"$@" 40<key.txt', 'bash', ...command], {
+    cwd: home,
+    env: { ...envOutsideNpm, ...shortGradingEnv },
+    encoding: 'utf8',
+  });
+
+  t.match(stdout, /Bad file/);
+  t.doesNotMatch(stdout, /stand-in/);
+  t.end();
+});
