@@ -87,6 +87,8 @@ export function chooseAmong(
 
   if (begun.length > 0) remaining = begun;
   prefer((found) => hasStem(found, stems) && isInAssignedFolder(found));
+  // If the submission is the folder chapters/ itself, the assigned folder is at its top.
+  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder.split('/').at(-1));
   prefer((found) => hasStem(found, stems));
   prefer((found) => !remaining.some((other) => isLaterUploadOf(other.found, found)));
   prefer((found) => !remaining.some((other) => isSourceOf(other.found, found)));
@@ -108,7 +110,7 @@ export function chooseAmong(
   };
 }
 
-const folderOf = ({ found }: CandidateFile) => found.path.slice(0, -1).join('/');
+const folderOf = ({ found }: Pick<CandidateFile, 'found'>) => found.path.slice(0, -1).join('/');
 
 const haveSameText = (one: CandidateFile, other: CandidateFile) =>
   one.text === other.text && one.isUnreadable === other.isUnreadable;
