@@ -343,8 +343,8 @@ const realSystemRows: readonly CommandRow[] = [
       await writeDatabase(join(folder, 'small'), checkout, { voters: 3, writes: 100, bytes: 1 });
       await writeDatabase(join(folder, 'large'), checkout, { voters: 3, writes: 1000, bytes: 1 });
     },
-    small: { label: '100 writes', args: 'replay --data small --print' },
-    large: { label: '1,000 writes', args: 'replay --data large --print' },
+    small: { label: '100 clients, one write each', args: 'replay --data small --print' },
+    large: { label: '1,000 clients', args: 'replay --data large --print' },
   },
   {
     name: 'check-log',

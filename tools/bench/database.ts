@@ -35,13 +35,14 @@ export async function withDatabase<T>(
   }
 }
 
-/** Leaves the folder of a stopped cluster, to which one client has written values of `bytes`. */
+/** Leaves the folder of a stopped cluster, with values of `bytes`, each from a new client. */
 export const writeDatabase = (
   data: string,
   checkout: Checkout,
   { voters, writes, bytes }: Readonly<Record<'voters' | 'writes' | 'bytes', number>>,
 ): Promise<void> =>
   withDatabase(data, checkout, voters, async (processes) => {
-    const client = new Client(processes.urls());
-    for (let key = 0; key < writes; key++) await client.set(`key${key}`, 'v'.repeat(bytes));
+    for (let key = 0; key < writes; key++) {
+      await new Client(processes.urls()).set(`key${key}`, 'v'.repeat(bytes));
+    }
   });
