@@ -82,7 +82,7 @@ export function parseChapterName(input: string): ChapterName {
 
   const hint = isNumber(input)
     ? `The chapters are numbered 1 to ${chapterNames.length}.`
-    : `Did you mean ${findNearestName(input, chapterNames)}?`;
+    : `Did you mean ${findChapterName(basename(input)) ?? findNearestName(input, chapterNames)}?`;
   throw new UsageError(`There is no chapter '${input}'. ${hint}`);
 }
 

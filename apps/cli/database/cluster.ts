@@ -412,7 +412,6 @@ function assertNotDeleted(data: string, id: string): void {
 }
 
 /** `target` is a key for `set`, `get`, and `delete`, and otherwise the name of a node. */
-// oxlint-disable-next-line complexity -- A plain switch over the orders is the clearest.
 async function performOrder(
   { data, processes, client, canChangeMembers }: RunningCluster,
   args: readonly string[],

@@ -60,6 +60,7 @@ const misspelledHelp = [
 const missingOrMisspelledChapter = [hint, search, watch].flatMap((command): Mistake[] => [
   [command, '', "Missing required argument 'chapter'. Use `--help` to see the usage."],
   [command, 'votng', "There is no chapter 'votng'. Did you mean 03-voting?"],
+  [command, 'course/3', "'course/3'. Did you mean 03-voting?"],
   [command, 'chapters/03-voting/', "'chapters/03-voting/'. Did you mean 03-voting?"],
 ]);
 
