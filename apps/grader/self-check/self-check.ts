@@ -7,7 +7,6 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
-import { generateOwnBlank } from '../../generate/exercises/own-blank.ts';
 import { rehearseChapter } from '../../own-chapter/rehearse.ts';
 import type { GradingOptions } from '../grade.ts';
 import { gradeSubmission } from '../grade.ts';
@@ -60,6 +59,8 @@ export async function assertBlankEarnsNothing(
 ): Promise<void> {
   if (!chapter.own) return;
 
+  // This loads TypeScript's compiler, for which no other grading should wait.
+  const { generateOwnBlank } = await import('../../generate/exercises/own-blank.ts');
   const submitted = buildSubmittedFromText(chapter, generateOwnBlank(chapter));
   const exercises = new Map([[chapter, { submitted, notes: [] }]]);
   const { tests } = await gradeSubmission(

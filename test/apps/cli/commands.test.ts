@@ -212,6 +212,17 @@ longTest('`grade --help` names every milestone, without loading a chapter or the
   t.end();
 });
 
+longTest("`grade` starts without TypeScript's compiler, which is slow to load", (t) => {
+  const code = `require('./dist/apps/cli/grade/run-grade.js');
+    console.log(Object.keys(require.cache).join('\\n'));`;
+
+  const { stdout } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
+
+  t.match(stdout, /run-grade\.js/, 'the loaded modules are listed');
+  t.doesNotMatch(stdout, /node_modules.typescript\b/);
+  t.end();
+});
+
 test('a chapter is found by its number, its topic, and its folder', (t) => {
   for (const name of ['3', '03', 'voting', '03-voting']) {
     t.equal(parseChapterArgument(name), chapterNamed('03-voting'), name);
