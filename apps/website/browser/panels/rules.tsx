@@ -78,7 +78,7 @@ export function RulesPanel(props: Props) {
         </button>
       </div>
       {heading && <p class="event">{heading}</p>}
-      {involvedNames.length === 0 && <p class="quiet">{explainWhyNoRuleRan(record)}</p>}
+      {involvedNames.length === 0 && <p class="quiet">{explainWhyNoRuleRan(record, moment)}</p>}
       {changesOutsideRules?.map((change) => (
         <p key={change.field}>{formatFieldChange(change)}</p>
       ))}
@@ -92,8 +92,9 @@ export function RulesPanel(props: Props) {
   );
 }
 
-function explainWhyNoRuleRan(record: TraceStep | undefined): string {
+function explainWhyNoRuleRan(record: TraceStep | undefined, { lastStep }: Moment): string {
   if (record === undefined) return 'Take a step to see which rules fire.';
+  if (lastStep?.error !== undefined) return 'This step ended in an error.';
   return record.event ? 'No rule reacts to this event.' : 'No node handled an event in this step.';
 }
 

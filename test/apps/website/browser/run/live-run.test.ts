@@ -195,12 +195,15 @@ test("an opened trace shows what a student's node did, not what our rules would 
 
 /**
  * A "finding" says what breaks without a rule or a condition. Its run must violate the property
- * that it names. If it names none, the run must at least get beyond its lead-up (the prologue).
+ * that it names, and mark that step in the picture. If it names none, the run must at least get
+ * beyond its lead-up (the prologue).
  */
 function isShownByItsRun(chapter, finding) {
-  const { trace, violations } = playLiveRun(buildBrokenRun(chapter, finding));
-  if ('violates' in finding) return violations.has(finding.violates);
-  return trace.steps.some(({ prologue }) => !prologue);
+  const { trace, violations, moments } = playLiveRun(buildBrokenRun(chapter, finding));
+  if (!('violates' in finding)) return trace.steps.some(({ prologue }) => !prologue);
+
+  const violation = violations.get(finding.violates);
+  return violation !== undefined && moments[violation.later.step].contradiction !== undefined;
 }
 
 longTest('each run on a "what breaks" page shows what the page says', (t) => {
