@@ -82,14 +82,14 @@ export function chooseAmong(
   };
 
   const begun = candidates.filter(({ text, isUnreadable }) => isUnreadable || !isUntouched(text));
-  const isInAssignedFolder = ({ path }: LocatedFile) =>
-    `/${path.slice(0, -1).join('/')}`.endsWith(`/${folder}`);
 
   if (begun.length > 0) remaining = begun;
-  prefer((found) => hasStem(found, stems) && isInAssignedFolder(found));
-  // If the submission is the folder chapters/ itself, the assigned folder is at its top.
-  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder.split('/').at(-1));
   prefer((found) => hasStem(found, stems));
+  // The submission may be a project, its folder chapters/, or a folder that holds a project. The
+  // last also describes a backup inside of the first two, so it counts least.
+  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder);
+  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder.split('/').at(-1));
+  prefer((found) => hasStem(found, stems) && `/${folderOf({ found })}`.endsWith(`/${folder}`));
   prefer((found) => !remaining.some((other) => isLaterUploadOf(other.found, found)));
   prefer((found) => !remaining.some((other) => isSourceOf(other.found, found)));
   // `exercise.ts` has the assigned name itself, which its copy `exercise (1).ts` doesn't.

@@ -200,6 +200,7 @@ test("a better draft doesn't stop a student's own check, but stops a platform's 
     'chapters/01-roles/exercise.ts': earning(2),
     'chapters/01-roles/draft.ts': earning(3),
     'chapters/01-roles/old/exercise.ts': earning(1),
+    'chapters/backup/chapters/01-roles/exercise.ts': earning(1),
   });
   const home = process.cwd();
   process.chdir(project);
