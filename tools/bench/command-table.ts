@@ -105,9 +105,9 @@ function buildNodeArgs(input: CommandInput, { path, bin }: Checkout): string[] {
 const medianSeconds = (rounds: readonly Round[], size: keyof Round) =>
   median(rounds.map((round) => round[size].seconds));
 
-/** For example, "0.42 s", "4.2 s", or "42 s". */
+/** For example, "0.42 s", "4.2 s", or "42 s". The space doesn't break in a narrow column. */
 const formatSeconds = (seconds: number) =>
-  `${seconds < 10 ? seconds.toPrecision(2) : seconds.toFixed(0)} s`;
+  `${seconds < 10 ? seconds.toPrecision(2) : seconds.toFixed(0)}\u00a0s`;
 
 function formatCells({ title, small, large }: CommandRow, rounds: readonly Round[]): string[] {
   const costs = rounds.flatMap((round) => [round.small, round.large]);

@@ -27,7 +27,7 @@ test('a comparison has ratios for the rows that the other version has, and blank
 
     const [, headings, , always, sameVersion, newer] = lines;
     // "| 4.20 of 0.042 s | 4.31 of 0.041 s |"
-    const twoRatios = /(\| \d+\.\d\d of [\d.]+ s ){2}\|$/;
+    const twoRatios = /(\| \d+\.\d\d of [\d.]+\ss ){2}\|$/;
     t.ok(headings.endsWith('| small, ratio to 0.9.0 | large, ratio to 0.9.0 |'), headings);
     t.match(always, twoRatios);
     t.match(sameVersion, twoRatios);
