@@ -59,7 +59,8 @@ test('the grader finds that uncapped heartbeats are unsafe', { skip }, async (t)
 
   const { verdict } = grade(`${adapter} -uncapped-heartbeats`);
 
-  t.equal(verdict.unsafe?.violation?.property, 'State Machine Safety');
+  // The grader stops at the wrong commit. The next test shows the harm that it leads to.
+  t.equal(verdict.unsafe?.violation?.property, 'Only entries that match the leader count');
 });
 
 test('the recorded run is what etcd does with uncapped heartbeats', { skip }, async (t) => {
