@@ -85,12 +85,9 @@ export function chooseAmong(
 
   if (begun.length > 0) remaining = begun;
   prefer((found) => hasStem(found, stems));
-  // The submission may be a project, its folder chapters/, or a folder that holds a project. The
-  // last also describes a backup inside of the first two, so it counts least.
-  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder);
-  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder.split('/').at(-1));
-  prefer((found) => hasStem(found, stems) && `/${folderOf({ found })}`.endsWith(`/${folder}`));
   prefer((found) => !remaining.some((other) => isLaterUploadOf(other.found, found)));
+  prefer((found) => hasStem(found, stems) && projectOf(found, folder) !== undefined);
+  prefer((found) => !remaining.some((other) => isBackupOf(found, other.found, folder)));
   prefer((found) => !remaining.some((other) => isSourceOf(other.found, found)));
   // `exercise.ts` has the assigned name itself, which its copy `exercise (1).ts` doesn't.
   prefer(({ file }) => stems.includes(stemOf(file.name.replace(/\.(py|go)(\.txt)?$/i, ''))));
@@ -110,7 +107,24 @@ export function chooseAmong(
   };
 }
 
-const folderOf = ({ found }: Pick<CandidateFile, 'found'>) => found.path.slice(0, -1).join('/');
+const folderOf = ({ found }: CandidateFile) => found.path.slice(0, -1).join('/');
+
+/**
+ * If a file is in the assigned folder, returns the path up to that folder, such as `/my-raft/`.
+ * The submission's own name is part of the path, because it may be the folder `chapters` itself.
+ */
+function projectOf({ enclosingFolders }: LocatedFile, assignedFolder: string): string | undefined {
+  const path = enclosingFolders.map(({ name }) => `/${name}`).join('');
+  return path.endsWith(`/${assignedFolder}`) ? path.slice(0, -assignedFolder.length) : undefined;
+}
+
+/** Whether a file is in a copy of the project that lies inside the project of `original`. */
+function isBackupOf(copy: LocatedFile, original: LocatedFile, assignedFolder: string): boolean {
+  const inner = projectOf(copy, assignedFolder);
+  const outer = projectOf(original, assignedFolder);
+  if (inner === undefined || outer === undefined) return false;
+  return inner !== outer && inner.startsWith(outer);
+}
 
 const haveSameText = (one: CandidateFile, other: CandidateFile) =>
   one.text === other.text && one.isUnreadable === other.isUnreadable;
