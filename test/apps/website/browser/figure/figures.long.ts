@@ -134,6 +134,19 @@ visit(
   },
 );
 
+// Without the consistency check, a follower tries to write entries past the end of its log.
+visit(
+  'the rules panel says that a step ended in an error, and not that no rule reacts',
+  `traces/08-persistence/whole-cluster.html#run=whole-cluster&step=21&without=${encodeURIComponent('[{"rule":"check-consistency"}]')}`,
+  async (t, live) => {
+    await goToStep(live, 21);
+
+    const panel = await live.getByRole('region', { name: 'Rules' }).innerText();
+
+    t.match(panel, /This step ended in an error\./);
+  },
+);
+
 // Chapter 2 begins with "Two leaders at once", a figure that it borrows from chapter 1. Its second
 // figure, "The newer term wins", is its own. The run fresh-3 is "A fresh cluster of 3".
 visit(
