@@ -28,7 +28,7 @@ const isOwnNpx =
   process.env.npm_command === 'exec' && `${process.env.INIT_CWD}${sep}`.startsWith(root + sep);
 
 if (existsSync(join(root, 'tools')) && canWrite() && !isOwnNpx) {
-  // npm 10 and 11 pass --global on to the install in their clone, which then gets none of the tools for the build.
+  // npm 11 passes --global on to the install in its clone, which then gets none of the tools for the build.
   if (process.env.npm_config_global === 'true' && !existsSync(join(root, 'node_modules'))) {
     console.error(
       'This version of npm cannot build raft-notebook during a global install. Create a tarball with `npm pack URL`, and then install the tarball.',

@@ -7,7 +7,6 @@ import { fork, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { killProcessTree } from '../lib/grader/child-process/command.ts';
 import { packageRoot } from '../lib/files/root.ts';
-import { lateOptimizationFlags } from '../apps/cli/common/v8-flags.ts';
 import type { TestEvent } from './run-tests.ts';
 import type { TestJob } from './test-files.ts';
 import type { FileResult } from './test-report.ts';
@@ -51,7 +50,6 @@ const emptyResult = ({ file }: TestJob): FileResult => ({
 export const v8Flags = [
   // Grading makes much short-lived garbage, so it helps to enlarge the young generation.
   '--max-semi-space-size=64',
-  ...lateOptimizationFlags,
 ];
 
 function forkWorker(): ChildProcess {

@@ -18,7 +18,7 @@ const transform = (text, sourcefile, options) =>
     jsxImportSource: 'preact',
     format: 'cjs',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     supported: { 'dynamic-import': false },
     banner: '"use strict";',
     footer: plainExportsFooter,

@@ -28,7 +28,6 @@ async function generateTypesSource(): Promise<string> {
     additionalProperties: false,
     ignoreMinAndMaxItems: true,
     bannerComment: banner,
-    format: false,
   });
   return (await format(typesFile, text, { singleQuote: true, printWidth: 100 })).code;
 }

@@ -15,8 +15,8 @@ jobs:
         shard: [1/3, 2/3, 3/3]
         # Virtual time patches Go's runtime, so try the oldest Go that it supports, and the newest.
         tools:
-          - { node: 20, npm: 10, go: '1.22' }
-          - { node: 24, npm: 12, go: '1.26' }
+          - { node: 26, npm: 11, go: '1.22' }
+          - { node: 26, npm: 12, go: '1.26' }
           - { node: latest, npm: latest, go: stable }
     steps:
       - uses: actions/checkout@v6

@@ -10,7 +10,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       # Debian 12 has etcd 3.4.23, the only version with which starters/etcd was tried.
-      image: node:22-bookworm
+      image: node:26-bookworm
       # --init collects the processes that a test has killed. --privileged lets bubblewrap create namespaces.
       options: --init --privileged
     strategy:

@@ -282,7 +282,7 @@ function readLines(
 ): void {
   let parts: Buffer[] = [];
   let length = 0;
-  socket.on('data', (data) => {
+  socket.on('data', (data: Buffer) => {
     try {
       let start = 0;
       for (let end = data.indexOf('\n'); end >= 0; end = data.indexOf('\n', start)) {

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join, relative } from 'node:path';
 
-// Newer versions of Node.js can run a TypeScript file directly, but they load it as an ES module.
+// Node.js can run a TypeScript file directly, but it loads that file as an ES module.
 // Our sources rely on CommonJS.
 if (typeof __dirname === 'undefined') {
   const file = relative('', process.argv[1] ?? '');

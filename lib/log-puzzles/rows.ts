@@ -46,24 +46,22 @@ function splitIntoPieces(text: string): string[] {
 }
 
 function stripFormatting(text: string): string {
-  return (
-    text
-      .normalize('NFKC')
-      // Drop quotes, asterisks, and single backticks, but keep code fences.
-      .replace(/["'“”‘’*]|(?<!`)`(?!`)/g, '')
-      .trim()
-      // Go prints a map as "map[0:[1 2] 1:[1]]".
-      .replace(/^map(?=\[)/, '')
-      // Unwrap "[[1], [2]]" or "{A: [1], B: [2]}" to what is inside the outer brackets.
-      .replace(/^[[{]\s*((?:\w+\s*:\s*)?[[{].*[\]}]),?\s*[\]}];?$/s, '$1')
-      // Indented JSON has each term on a line of its own. Put such a log on one line.
-      .replace(/\[[\d\s,]*\]/g, (log) => (/^\[\s*\n/.test(log) ? log.replace(/\s+/g, ' ') : log))
-      // The head of a Markdown table, "| | 1 | 2 |" above "|---|---|---|", becomes "index 1 2".
-      .replace(
-        /^(\|.*)\r?\n\|[-:| ]*---.*/m,
-        (_, head: string) => `index ${numbersIn(head).join(' ')}`,
-      )
-  );
+  return text
+    .normalize('NFKC')
+    // Drop quotes, asterisks, and single backticks, but keep code fences.
+    .replace(/["'“”‘’*]|(?<!`)`(?!`)/g, '')
+    .trim()
+    // Go prints a map as "map[0:[1 2] 1:[1]]".
+    .replace(/^map(?=\[)/, '')
+    // Unwrap "[[1], [2]]" or "{A: [1], B: [2]}" to what is inside the outer brackets.
+    .replace(/^[[{]\s*((?:\w+\s*:\s*)?[[{].*[\]}]),?\s*[\]}];?$/s, '$1')
+    // Indented JSON has each term on a line of its own. Put such a log on one line.
+    .replace(/\[[\d\s,]*\]/g, (log) => (/^\[\s*\n/.test(log) ? log.replace(/\s+/g, ' ') : log))
+    // The head of a Markdown table, "| | 1 | 2 |" above "|---|---|---|", becomes "index 1 2".
+    .replace(
+      /^(\|.*)\r?\n\|[-:| ]*---.*/m,
+      (_, head: string) => `index ${numbersIn(head).join(' ')}`,
+    );
 }
 
 /** Refuses a line that makes sense in two ways. */

@@ -4,7 +4,49 @@ export type StoredLine = TraceLine | ProtocolLine;
 /**
  * One line of a trace: the header first, then one step a line. JSON Lines.
  */
-export type TraceLine = TraceHeader | TraceStep;
+export type TraceLine =
+  | (TraceHeader & {
+      act?: never;
+      changed?: never;
+      copy?: never;
+      disk?: never;
+      effects?: never;
+      event?: never;
+      fired?: never;
+      message?: never;
+      node?: never;
+      note?: never;
+      others?: never;
+      prologue?: never;
+      question?: never;
+      step?: never;
+      time?: never;
+    })
+  | (TraceStep & {
+      about?: never;
+      chapter?: never;
+      clockRates?: never;
+      findings?: never;
+      format?: never;
+      given?: never;
+      initial?: never;
+      log?: never;
+      myth?: never;
+      nodes?: never;
+      outcome?: never;
+      scenario?: never;
+      seed?: never;
+      shows?: never;
+      sites?: never;
+      steps?: never;
+      story?: never;
+      title?: never;
+      turningPoints?: never;
+      variant?: never;
+      version?: never;
+      violation?: never;
+      without?: never;
+    });
 export type NodeName = string;
 /**
  * Any other value. States, messages, and writes are recorded as the node gave them, and a submitted node may have forms of its own. lib/trace/readable.ts puts them into the usual ones.
@@ -29,18 +71,40 @@ export type ConfigurationRecord = readonly (readonly NodeName[])[];
  * What happened to the world.
  */
 export type Act =
-  | DeliverAct
-  | LossAct
-  | TimeoutAct
-  | RequestAct
-  | ChangeAct
-  | TransferAct
-  | PartitionAct
-  | CutAct
+  | (DeliverAct & {
+      type: 'deliver';
+    })
+  | (LossAct & {
+      type: 'drop' | 'duplicate';
+    })
+  | (TimeoutAct & {
+      type: 'timeout';
+    })
+  | (RequestAct & {
+      type: 'request';
+    })
+  | (ChangeAct & {
+      type: 'change';
+    })
+  | (TransferAct & {
+      type: 'transfer';
+    })
+  | (PartitionAct & {
+      type: 'partition';
+    })
+  | (CutAct & {
+      type: 'cut';
+    })
   | HealAct
-  | NodeAct
-  | RestartAct
-  | ObservedAct;
+  | (NodeAct & {
+      type: 'crash';
+    })
+  | (RestartAct & {
+      type: 'restart';
+    })
+  | (ObservedAct & {
+      type: 'observed';
+    });
 /**
  * There when the node crashes in the middle: after it has carried out this many effects. The step then holds these effects only, and of the changes those that were written to disk.
  */
@@ -55,24 +119,98 @@ export type Read = 'index' | 'lease';
  */
 export type EventRecord =
   | MessageRecord
-  | ElectionTimeoutRecord
-  | HeartbeatTimeoutRecord
-  | ContactTimeoutRecord
-  | RequestRecord
+  | (ElectionTimeoutRecord & {
+      from?: never;
+      success?: never;
+      term?: never;
+      to?: never;
+      voteGranted?: never;
+    })
+  | (HeartbeatTimeoutRecord & {
+      from?: never;
+      success?: never;
+      term?: never;
+      to?: never;
+      voteGranted?: never;
+    })
+  | (ContactTimeoutRecord & {
+      from?: never;
+      success?: never;
+      term?: never;
+      to?: never;
+      voteGranted?: never;
+    })
+  | (RequestRecord & {
+      from?: never;
+      success?: never;
+      term?: never;
+      to?: never;
+      voteGranted?: never;
+    })
   | ChangeRecord
-  | TransferRecord;
+  | (TransferRecord & {
+      from?: never;
+      success?: never;
+      term?: never;
+      to?: never;
+      voteGranted?: never;
+    });
 /**
  * What the node did besides changing its own state.
  */
-export type EffectRecord = SendRecord | PersistRecord | TimerRecord | ApplyRecord | AnswerRecord;
+export type EffectRecord =
+  | (SendRecord & {
+      type: 'send';
+    })
+  | (PersistRecord & {
+      type: 'persist';
+    })
+  | (TimerRecord & {
+      type: 'restartTimer' | 'stopTimer';
+    })
+  | (ApplyRecord & {
+      type: 'apply';
+    })
+  | (AnswerRecord & {
+      type: 'answer';
+    });
 /**
  * A line between the notebook and a node in any language: a request, or the answer to it.
  */
-export type ProtocolLine = InitRequest | StepRequest | NodeAnswer;
+export type ProtocolLine =
+  | (InitRequest & {
+      effects?: never;
+      state?: never;
+      step?: never;
+    })
+  | (StepRequest & {
+      effects?: never;
+      init?: never;
+      state?: never;
+    })
+  | (NodeAnswer & {
+      init?: never;
+      step?: never;
+    });
 /**
  * What a node does besides changing its state.
  */
-export type NodeEffect = SendEffect | PersistRecord | TimerRecord | ApplyRecord | AnswerRecord;
+export type NodeEffect =
+  | (SendEffect & {
+      type: 'send';
+    })
+  | (PersistRecord & {
+      type: 'persist';
+    })
+  | (TimerRecord & {
+      type: 'restartTimer' | 'stopTimer';
+    })
+  | (ApplyRecord & {
+      type: 'apply';
+    })
+  | (AnswerRecord & {
+      type: 'answer';
+    });
 
 /**
  * The first line: which run this is, and where it starts.
@@ -175,9 +313,7 @@ export interface NodeRecord {
   /**
    * What only the node reads. It is kept, but never shown or judged.
    */
-  $private?: {
-    [k: string]: unknown;
-  };
+  $private?: unknown;
   currentTerm?: number | OwnForm;
   votedFor?: NodeName | null | OwnForm;
   log?: EntryRecord[] | CompactedLogRecord | OwnForm;

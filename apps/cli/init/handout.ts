@@ -5,7 +5,7 @@
 import { cpSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { list as listTarball } from 'tar';
+import { listSync } from 'tar';
 import { exerciseFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
@@ -116,8 +116,7 @@ function refusePackedChapters(draft: string, from: string): void {
   const tarballs = existsSync(vendor) ? readdirSync(vendor) : [];
   const paths: string[] = [];
   for (const name of tarballs.filter((each) => each !== '.gitignore')) {
-    const onReadEntry = ({ path }: { path: string }) => void paths.push(path);
-    listTarball({ file: join(vendor, name), sync: true, onReadEntry });
+    listSync({ file: join(vendor, name), onEntry: ({ path }) => void paths.push(path) });
   }
 
   // Finds `chapters/21-witness` in `package/chapters/21-witness/witness.ts`.

@@ -82,7 +82,7 @@ export async function gradeAll(
 
 /**
  * Of an error on another thread, only the message arrives. Node.js begins it with the code. A full
- * quota is EDQUOT, which Node.js 20 knows only by its number on Linux.
+ * quota is EDQUOT, which Node.js knows only by its number on Linux.
  */
 const isDiskFull = (error: unknown): error is Error =>
   error instanceof Error && /^(ENOSPC|EDQUOT|Unknown system error -122): /.test(error.message);

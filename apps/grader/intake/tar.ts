@@ -2,7 +2,7 @@
 // disk. A tar file has no index, so it can only be scanned from its start.
 
 import { createGunzip } from 'node:zlib';
-import type { ReadEntry } from 'tar';
+import type { EntryData } from 'tar';
 import { Parser } from 'tar';
 import type { IntakeFolder, ArchiveEntry } from './items.ts';
 import {
@@ -27,10 +27,10 @@ interface Limits {
 /** Throws SubmissionRefusedError if the archive is invalid, or exceeds a limit. */
 export async function untar(name: string, source: Buffer, limits: Limits): Promise<IntakeFolder> {
   async function rescanForEntry(wantedPosition: number): Promise<Buffer[]> {
-    let chunks: Buffer[] = [];
-    await scan(name, source, limits, (entry, position) => {
-      if (position === wantedPosition) chunks = collectChunks(entry);
-    });
+    const chunks: Buffer[] = [];
+    await scan(name, source, limits, (_, position) =>
+      position === wantedPosition ? chunks : undefined,
+    );
     return chunks;
   }
 
@@ -40,84 +40,90 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     const segments = safePathSegments(entry.path);
     const folders = segments.slice(0, -1);
     const fileName = segments.at(-1);
-    if (fileName === undefined || entry.type === 'Directory') return;
+    if (fileName === undefined || entry.type === 'Directory') return undefined;
     if (!fileTypes.includes(entry.type)) {
       files.push({ folders, item: { kind: 'link', name: fileName } });
-      return;
+      return undefined;
     }
 
     const isInJunkFolder = folders.some((folder) => isJunkFile({ name: folder }));
     const isKept = keptBytes + entry.size <= maxKeptBytes && !isInJunkFolder;
     if (isKept) keptBytes += entry.size;
-    const keptChunks = isKept ? collectChunks(entry) : undefined;
+    const keptChunks: Buffer[] | undefined = isKept ? [] : undefined;
 
     const read = async () => Buffer.concat(keptChunks ?? (await rescanForEntry(position)));
     files.push({ folders, item: { kind: 'file', name: fileName, bytes: entry.size, read } });
+    return keptChunks;
   });
   return buildArchiveFolder(name, files);
 }
 
-/** The list fills as the scan goes on. It holds copies, which keep no larger buffer alive. */
-function collectChunks(entry: ReadEntry): Buffer[] {
-  const chunks: Buffer[] = [];
-  entry.on('data', (chunk) => chunks.push(Buffer.from(chunk)));
-  return chunks;
-}
-
-/** Calls `onEntry` for each entry, with its position in the archive. */
+/**
+ * Calls `onEntry` for each entry, with its position in the archive. If that returns a list, the
+ * scan fills the list with the entry's content.
+ */
 async function scan(
   name: string,
   source: Buffer,
   limits: Limits,
-  onEntry: (entry: ReadEntry, position: number) => void,
+  onEntry: (entry: EntryData, position: number) => Buffer[] | undefined,
 ): Promise<void> {
-  const used = { files: 0, bytes: 0 };
-  const errors: unknown[] = [];
-  const parser = new Parser({
-    strict: true,
-    brotli: false,
-    zstd: false,
-    onReadEntry: (entry) => {
-      const position = used.files;
-      used.files++;
-      onEntry(entry, position);
-      entry.resume();
-    },
-  }).on('error', (error) => errors.push(error));
-
+  let position = 0;
+  let content: Buffer[] | undefined;
   try {
-    // The parser could decompress gzip itself, but then we couldn't count the unpacked bytes.
-    const chunks: AsyncIterable<Buffer> | Buffer[] = isGzip(source)
-      ? createGunzip().end(source)
-      : [source];
-    for await (const chunk of chunks) {
-      if (used.bytes === 0 && isGzip(chunk)) throw new Error('it is compressed twice');
-      used.bytes += chunk.length;
-      if (used.bytes > limits.unpackedBytes) {
-        throw new SubmissionRefusedError(
-          `The archive ${name} exceeds the limit of ${limits.unpackedBytes / 1_000_000} MB when unpacked.`,
-        );
-      }
+    for await (const event of parse(unpack(name, source, limits))) {
+      // A copy keeps no larger buffer alive.
+      if (event.type === 'body') content?.push(Buffer.from(event.data));
 
-      parser.write(chunk);
-      if (used.files > limits.files) {
+      // The parser ignores an entry that is not in the file system, such as a volume's label.
+      if (event.type !== 'entry' || event.entry.ignore) continue;
+
+      if (position >= limits.files) {
         throw new SubmissionRefusedError(
           `The archive ${name} exceeds the limit of ${limits.files.toLocaleString('en')} files.`,
         );
       }
-      if (errors.length > 0) break;
+      content = onEntry(event.entry, position);
+      position++;
     }
-    parser.end();
   } catch (error) {
-    if (error instanceof SubmissionRefusedError) throw error;
-    // An error from decompressing is reported in preference to the parser's errors.
-    errors.unshift(error);
-  }
-
-  const [error] = errors;
-  if (error instanceof Error) {
+    if (error instanceof SubmissionRefusedError || !(error instanceof Error)) throw error;
     throw new SubmissionRefusedError(`The archive ${name} cannot be unpacked: ${error.message}.`);
   }
+}
+
+/** The package `tar` could decompress the archive, but then we couldn't count the bytes. */
+async function* unpack(name: string, source: Buffer, limits: Limits): AsyncGenerator<Buffer> {
+  const chunks: AsyncIterable<Buffer> | Buffer[] = isGzip(source)
+    ? createGunzip().end(source)
+    : [source];
+
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    if (bytes === 0 && isGzip(chunk)) throw new Error('it is compressed twice');
+    bytes += chunk.length;
+    if (bytes > limits.unpackedBytes) {
+      throw new SubmissionRefusedError(
+        `The archive ${name} exceeds the limit of ${limits.unpackedBytes / 1_000_000} MB when unpacked.`,
+      );
+    }
+    yield chunk;
+  }
+}
+
+/** Yields an event for each entry, followed by events with the parts of its content. */
+async function* parse(chunks: AsyncIterable<Buffer>) {
+  const parser = new Parser({ strict: true });
+  function* takeEvents() {
+    for (let event = parser.next(); event; event = parser.next()) yield event;
+  }
+
+  for await (const chunk of chunks) {
+    parser.push(chunk);
+    yield* takeEvents();
+  }
+  parser.end();
+  yield* takeEvents();
 }
 
 const isGzip = (bytes: Buffer) => bytes[0] === 0x1f && bytes[1] === 0x8b;

@@ -17,8 +17,8 @@ function readCgroupFile(name: string): string {
 }
 
 /**
- * Returns the container's quota in CPUs, or Infinity. Node 20 ignores a quota, and later versions
- * may miss a quota of less than one CPU.
+ * Returns the container's quota in CPUs, or Infinity. `availableParallelism` may miss a quota of
+ * less than one CPU.
  */
 function readCpuQuota(read: typeof readCgroupFile): number {
   // cgroups v2 has both numbers in one file, and v1 in two. `50000 100000` means half a CPU.

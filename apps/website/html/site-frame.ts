@@ -240,7 +240,7 @@ function withCloneInstructions(content: string, repositoryUrl: string): string {
   const headingEnd = content.lastIndexOf('</h', commandOffset);
   const paragraphEnd = content.indexOf('</p>', headingEnd) + '</p>'.length;
   const note =
-    '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 22.12 or newer and ' +
+    '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 26 or newer and ' +
     `<a href="${repositoryUrl}">the code</a>. Get it with <code>git clone ${repositoryUrl}</code>, ` +
     'and run <code>npm ci</code> in its folder.</small></p>';
   return `${content.slice(0, paragraphEnd)}\n${note}${content.slice(paragraphEnd)}`;

@@ -34,12 +34,7 @@ function readCurrentCpuMs(): number {
   // A browser has only the wall clock.
   if (typeof process === 'undefined') return performance.now();
 
-  // Node.js 20 lacks this function.
-  const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
-  if (threadCpuUsage) return totalCpuMs(threadCpuUsage());
-
-  // Linux still reports this thread's time. Elsewhere, we take the time of all threads together.
-  return readThreadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
+  return totalCpuMs(process.threadCpuUsage());
 }
 
 /** A reading may be this old, which is little beside the seconds that a step may take. */
@@ -57,8 +52,8 @@ function recentCpuMs(): number {
 
 /**
  * Returns a function that gives the milliseconds since this call. The wall clock also runs while a
- * busy machine makes us wait, and some systems report only the CPU time of all threads together.
- * Both can overstate the time, so the smaller value counts.
+ * busy machine makes us wait, and the first reading of the CPU time may be out of date. Both can
+ * overstate the time, so the smaller value counts.
  */
 export function startStopwatch(): () => number {
   const start = { wallMs: performance.now(), cpuMs: recentCpuMs() };

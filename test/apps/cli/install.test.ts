@@ -7,7 +7,7 @@ import { linkSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { buildSync } from 'esbuild';
 import test from 'tape';
-import { list } from 'tar';
+import { listSync } from 'tar';
 import {
   listMissingNpmSettings,
   buildNpmrcFiles,
@@ -34,11 +34,10 @@ function runAsNodeVersion(version: string, file: string) {
 }
 
 longTest('an unsupported Node.js is refused in one line, before anything else is loaded', (t) => {
-  // In these versions, require() can't load an ES module.
-  for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0']) {
+  for (const version of ['20.19.0', '22.12.0', '24.11.0', '25.2.1']) {
     const { status, stdout, stderr } = runAsNodeVersion(version, 'raft-notebook.js');
 
-    // "raft-notebook does not support Node.js 21.7.3. It needs Node.js 22.12 or newer, or …"
+    // "raft-notebook does not support Node.js 22.12.0. It needs Node.js 26 or newer. Download …"
     t.match(
       stderr,
       new RegExp(`^raft-notebook does not support Node.js ${version}. It needs Node.js .*\n$`),
@@ -49,8 +48,8 @@ longTest('an unsupported Node.js is refused in one line, before anything else is
   t.end();
 });
 
-longTest('Node.js 20.19, and every version from 22.12 on, passes the version check', (t) => {
-  for (const version of ['20.19.0', '22.12.0', '23.0.0', '26.1.0']) {
+longTest('every version of Node.js from 26 on passes the version check', (t) => {
+  for (const version of ['26.0.0', '26.15.1', '27.0.0']) {
     const { status } = runAsNodeVersion(version, 'node-version.js');
 
     t.equal(status, 0, version);
@@ -126,7 +125,7 @@ function createInstallation() {
 
 function listTarEntries(file: string) {
   const entries: string[] = [];
-  list({ file, sync: true, onReadEntry: ({ type, path }) => void entries.push(`${type} ${path}`) });
+  listSync({ file, onEntry: ({ type, path }) => void entries.push(`${type} ${path}`) });
   return entries;
 }
 

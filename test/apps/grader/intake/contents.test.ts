@@ -5,7 +5,7 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { create } from 'tar';
+import { createSync } from 'tar';
 import {
   listSubmissionContents,
   submissionLimits,
@@ -29,7 +29,7 @@ async function describeContents(files) {
 function createTarWithLink(files) {
   const cwd = createFolderWith(files);
   symlinkSync('nowhere', join(cwd, 'link.ts'));
-  return create({ cwd, sync: true }, ['.']).read();
+  return Buffer.concat([...createSync({ cwd }, ['.'])]);
 }
 
 test('a tar file is read like a folder, with or without gzip, but its links are not', async (t) => {
