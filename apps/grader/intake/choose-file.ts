@@ -88,6 +88,8 @@ export function chooseAmong(
   prefer((found) => !remaining.some((other) => isLaterUploadOf(other.found, found)));
   prefer((found) => hasStem(found, stems) && projectOf(found, folder) !== undefined);
   prefer((found) => !remaining.some((other) => isBackupOf(found, other.found, folder)));
+  // The submission may be the folder `chapters` under another name.
+  prefer((found) => hasStem(found, stems) && folderOf({ found }) === folder.split('/').at(-1));
   prefer((found) => !remaining.some((other) => isSourceOf(other.found, found)));
   // `exercise.ts` has the assigned name itself, which its copy `exercise (1).ts` doesn't.
   prefer(({ file }) => stems.includes(stemOf(file.name.replace(/\.(py|go)(\.txt)?$/i, ''))));
@@ -107,7 +109,7 @@ export function chooseAmong(
   };
 }
 
-const folderOf = ({ found }: CandidateFile) => found.path.slice(0, -1).join('/');
+const folderOf = ({ found }: Pick<CandidateFile, 'found'>) => found.path.slice(0, -1).join('/');
 
 /**
  * If a file is in the assigned folder, returns the path up to that folder, such as `/my-raft/`.
