@@ -1,5 +1,7 @@
 // What `import … from 'raft-notebook'` loads. In a checkout, it first compiles what has changed, so that a suite tests today's source.
 
+require('./node-version.js');
+
 const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 

@@ -2,6 +2,9 @@
 // This is the function that those files call. A student's project imports it as
 // `raft-notebook/run`.
 
+// This comes first, because our libraries crash on an old Node.js. `imports` in package.json finds
+// the file from here and from dist/.
+import '#node-version';
 import { buildChapterCommand } from '../../lib/stepper/open.ts';
 import { runAsMain } from '../../lib/terminal/flags.ts';
 import { loadChapterByName, parseChapterName } from './common/chapter-names.ts';

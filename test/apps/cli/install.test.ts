@@ -5,9 +5,9 @@
 import { spawnSync } from 'node:child_process';
 import { linkSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { buildSync } from 'esbuild';
 import test from 'tape';
 import { listSync } from 'tar';
+import '../../../bin/refresh.js';
 import {
   listMissingNpmSettings,
   buildNpmrcFiles,
@@ -23,19 +23,19 @@ import { scratchFolder } from '../stress/command.ts';
 import { longTest } from '../../tiers.ts';
 
 /**
- * Runs a script from bin/ in a process that pretends to be this version of Node.js. On exit, the
+ * Runs a file of this package in a process that pretends to be this version of Node.js. On exit, the
  * process prints how many modules it has loaded.
  */
 function runAsNodeVersion(version: string, file: string) {
   const code = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
     process.on('exit', () => console.log(String(Object.keys(require.cache).length)));
-    require(${JSON.stringify(join(packageRoot, 'bin', file))});`;
+    require(${JSON.stringify(join(packageRoot, file))});`;
   return spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
 }
 
 longTest('an unsupported Node.js is refused in one line, before anything else is loaded', (t) => {
   for (const version of ['20.19.0', '22.12.0', '24.11.0', '25.2.1']) {
-    const { status, stdout, stderr } = runAsNodeVersion(version, 'raft-notebook.js');
+    const { status, stdout, stderr } = runAsNodeVersion(version, 'bin/raft-notebook.js');
 
     // "raft-notebook does not support Node.js 22.12.0. It needs Node.js 26 or newer. Download …"
     t.match(
@@ -48,9 +48,20 @@ longTest('an unsupported Node.js is refused in one line, before anything else is
   t.end();
 });
 
+longTest("the API and a chapter's run.ts also refuse an unsupported Node.js", (t) => {
+  for (const file of ['bin/api.js', 'dist/apps/cli/run-chapter.js']) {
+    const { status, stdout, stderr } = runAsNodeVersion('20.19.0', file);
+
+    t.match(stderr, /^raft-notebook does not support Node.js 20.19.0. It needs Node.js .*\n$/);
+    t.equal(status, 2);
+    t.equal(Number(stdout), 2, `only ${file} and node-version.js are loaded`);
+  }
+  t.end();
+});
+
 longTest('every version of Node.js from 26 on passes the version check', (t) => {
   for (const version of ['26.0.0', '26.15.1', '27.0.0']) {
-    const { status } = runAsNodeVersion(version, 'node-version.js');
+    const { status } = runAsNodeVersion(version, 'bin/node-version.js');
 
     t.equal(status, 0, version);
   }
@@ -167,17 +178,13 @@ test('a source is reported if it is a path outside the project, which a clone wo
   t.end();
 });
 
-longTest('if our code is started as an ES module, it tells the user to run it with tsx', (t) => {
-  // A newer Node.js loads a TypeScript file as an ES module. This bundle imitates that.
-  const cwd = scratchFolder(t);
-  const entryPoints = [join(packageRoot, 'lib/files/root.ts')];
-  const outfile = join(cwd, 'run.mjs');
-  buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node' });
+longTest('if Node.js itself runs a chapter, the user is told to run it with tsx', (t) => {
+  const options = { cwd: packageRoot, encoding: 'utf8' } as const;
 
-  const { status, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, ['chapters/01-roles/run.ts'], options);
 
-  // "Node.js can't run this file directly. Run it with tsx:\n  npx tsx run.mjs\n"
-  t.match(stderr, /^Node\.js can't .*\n {2}npx tsx run\.mjs\n$/);
+  // "Node.js can't run this file directly. Run it with tsx:\n  npx tsx chapters/01-roles/run.ts\n"
+  t.match(stderr, /^Node\.js can't .*\n {2}npx tsx chapters.01-roles.run\.ts\n$/m);
   t.equal(status, 2);
   t.end();
 });
