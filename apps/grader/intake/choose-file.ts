@@ -165,11 +165,12 @@ export function formatFileList(files: readonly LocatedFile[]): string {
   return list(unlistedCount > 0 ? [...names, `${unlistedCount} more`] : names);
 }
 
-/**
- * Removes what differs between releases, editors, and formatters: first comments and docstrings,
- * and then the start of import paths, whitespace, quotes, semicolons, and commas.
- */
+/** Removes what differs between releases, projects, editors, and formatters. */
 export const normalizeCode = (text: string): string =>
   text
+    // Comments and docstrings.
     .replace(/\/\*[^]*?(\*\/|$)|"""[^]*?("""|$)|(\/\/|#).*/g, '')
-    .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');
+    // The folders of an import. A clone's `./finished.ts` is a project's
+    // `raft-notebook/chapters/03-voting/finished.ts`.
+    .replace(/\bfrom\s*['"][^'"\s]*\//g, 'from')
+    .replace(/[\s'";,]/g, '');
