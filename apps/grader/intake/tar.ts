@@ -34,15 +34,20 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     return chunks;
   }
 
-  const files: ArchiveEntry[] = [];
+  // `tar --update` appends the new version of a file, so the last file with a path counts.
+  const filesByPath = new Map<string, ArchiveEntry>();
   let keptBytes = 0;
   await scan(name, source, limits, (entry, position) => {
     const segments = safePathSegments(entry.path);
     const folders = segments.slice(0, -1);
     const fileName = segments.at(-1);
     if (fileName === undefined || entry.type === 'Directory') return undefined;
+
+    const path = segments.join('/');
     if (!fileTypes.includes(entry.type)) {
-      files.push({ folders, item: { kind: 'link', name: fileName } });
+      // If GNU tar is given a file twice, it stores the second as a link to the first.
+      if (filesByPath.has(path)) return undefined;
+      filesByPath.set(path, { folders, item: { kind: 'link', name: fileName } });
       return undefined;
     }
 
@@ -52,10 +57,11 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     const keptChunks: Buffer[] | undefined = isKept ? [] : undefined;
 
     const read = async () => Buffer.concat(keptChunks ?? (await rescanForEntry(position)));
-    files.push({ folders, item: { kind: 'file', name: fileName, bytes: entry.size, read } });
+    const item = { kind: 'file', name: fileName, bytes: entry.size, read } as const;
+    filesByPath.set(path, { folders, item });
     return keptChunks;
   });
-  return buildArchiveFolder(name, files);
+  return buildArchiveFolder(name, [...filesByPath.values()]);
 }
 
 /**

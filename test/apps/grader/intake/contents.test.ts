@@ -5,7 +5,7 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { createSync } from 'tar';
+import { createSync, WriteEntry } from 'tar';
 import {
   listSubmissionContents,
   submissionLimits,
@@ -56,6 +56,20 @@ test('a tar file is read like a folder, with or without gzip, but its links are 
 
     t.deepEqual(contents, [`${name}/${longPath}: mine`, `${name}/link.ts is a link, not a file.`]);
   }
+});
+
+test('if a tar file has a path twice, as after `tar --update`, the later file counts', async (t) => {
+  const entries = [
+    new WriteEntry({ path: 'work/exercise.ts' }, Buffer.from('old')),
+    new WriteEntry({ path: './work/exercise.ts' }, Buffer.from('new')),
+    // If GNU tar is given a file twice, it stores the second as a link to the first.
+    new WriteEntry({ path: 'work/exercise.ts', type: 'Link', linkpath: 'work/exercise.ts' }),
+  ];
+  const tar = Buffer.concat([...createSync({}, entries)]);
+
+  const contents = await describeContents({ 'a.tar': tar });
+
+  t.deepEqual(contents, ['a.tar/work/exercise.ts: new']);
 });
 
 const twoFiles = { 'a.ts': 'x'.repeat(5000), 'b.ts': '' };
