@@ -72,7 +72,7 @@ const mistakes: readonly Mistake[] = [
   [
     bench,
     '3',
-    'Too many arguments. Expected 0 arguments but got 1. Use `--help` to see the usage.',
+    'Too many arguments. Expected 0 arguments but got 1: 3. Use `--help` to see the usage.',
   ],
 
   [
@@ -137,7 +137,8 @@ const mistakes: readonly Mistake[] = [
     '3 --property "A vote is kept"',
     "cannot check the property 'A vote is kept'. Add `--random`",
   ],
-  [search, '3 --nodes 8', "`--nodes` expects a whole number up to 7, but got '8'."],
+  [search, '3 --nodes 8', 'Expected a whole number from 1 to 7.'],
+  [search, '3 --nodes 0', 'Expected a whole number from 1 to 7.'],
   [search, '3 --terms 2 --random', "'--terms <number>' cannot be used with option '--random'."],
 
   [
