@@ -44,9 +44,12 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     if (fileName === undefined || entry.type === 'Directory') return undefined;
 
     const path = segments.join('/');
+    // If GNU tar is given a file twice, it stores the second as a hard link to the first.
+    const isRepeated =
+      entry.type === 'Link' && safePathSegments(entry.linkpath ?? '').join('/') === path;
+    if (isRepeated) return undefined;
+
     if (!fileTypes.includes(entry.type)) {
-      // If GNU tar is given a file twice, it stores the second as a link to the first.
-      if (filesByPath.has(path)) return undefined;
       filesByPath.set(path, { folders, item: { kind: 'link', name: fileName } });
       return undefined;
     }

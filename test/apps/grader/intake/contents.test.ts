@@ -72,6 +72,18 @@ test('if a tar file has a path twice, as after `tar --update`, the later file co
   t.deepEqual(contents, ['a.tar/work/exercise.ts: new']);
 });
 
+test("if a link has replaced a file in a tar file, the file's old version is not read", async (t) => {
+  const entries = [
+    new WriteEntry({ path: 'exercise.ts' }, Buffer.from('old')),
+    new WriteEntry({ path: 'exercise.ts', type: 'SymbolicLink', linkpath: 'final.ts' }),
+  ];
+  const tar = Buffer.concat([...createSync({}, entries)]);
+
+  const contents = await describeContents({ 'a.tar': tar });
+
+  t.deepEqual(contents, ['a.tar/exercise.ts is a link, not a file.']);
+});
+
 const twoFiles = { 'a.ts': 'x'.repeat(5000), 'b.ts': '' };
 
 test('a broken tar file is refused, with the advice to resubmit', async (t) => {
