@@ -95,6 +95,7 @@ function reportLoadFailure(error: unknown): void {
   if (!(error instanceof LoadFailure)) throw error;
 
   const box = document.createElement('div');
+  box.className = 'load-failure';
   document.querySelector('main')?.prepend(box);
   render(<LoadFailureNotice />, box);
   showWholePage();

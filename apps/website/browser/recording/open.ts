@@ -6,6 +6,7 @@
 // - stepper.tsx steps through a recording, and excerpt-scene.ts builds its pictures.
 // - cluster-log.tsx steps through a log.
 
+import { LoadFailure } from '../platform/on-demand.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 
 export const openRecordingEvent = 'open-recording';
@@ -23,9 +24,7 @@ export function openRecording(file: File, figure: HTMLElement): Promise<boolean>
   return new Promise((resolve, reject) => {
     const loader = document.createElement('script');
     loader.src = siteUrl('recording.js');
-    loader.addEventListener('error', () =>
-      reject(new Error(`The script ${loader.src} could not be loaded.`)),
-    );
+    loader.addEventListener('error', () => reject(new LoadFailure()));
     loader.addEventListener('load', () => {
       // Each call loads the script anew. We send the event to its element, not to the document, so
       // that the copies from earlier calls don't receive it.

@@ -4,6 +4,7 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
 import { looksLikeNode } from '../../../../lib/exercise/module-outline.ts';
+import { loadOnDemand } from '../platform/on-demand.tsx';
 import type { WorkshopTexts } from './exercise-files.ts';
 import { readExerciseCode, findExerciseForPath, UnloadableFileError } from './exercise-files.ts';
 
@@ -16,7 +17,7 @@ export async function readExercisesFromFile(
   // A zip file starts with the letters PK.
   const isZip = /\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK';
   if (isZip) {
-    const { unzipExercises } = await import('./exercise-zip.ts');
+    const { unzipExercises } = await loadOnDemand(import('./exercise-zip.ts'));
     return unzipExercises(file);
   }
 

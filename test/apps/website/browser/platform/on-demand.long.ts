@@ -4,7 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { openDetails, openWhatBreaks, pressButton, visit, waitForFigures } from '../in-browser.ts';
+import {
+  openDetails,
+  openEditorInNewTab,
+  openWhatBreaks,
+  pressButton,
+  visit,
+  waitForFigures,
+} from '../in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';
 const failureMessage = 'This part of the page could not be loaded.';
@@ -35,6 +42,14 @@ async function openInNewTab(page, url) {
   await waitForFigures(tab);
   return tab;
 }
+
+async function readNextAlert(tab) {
+  const dialog = await tab.waitForEvent('dialog');
+  await dialog.dismiss();
+  return dialog.message();
+}
+
+const emptyFile = (name) => ({ name, mimeType: 'text/plain', buffer: Buffer.alloc(0) });
 
 const blank = { address: 'about:blank', hasOwnPage: true };
 
@@ -113,12 +128,27 @@ visit(
     await pressButton(live, searchButton);
     await live.getByText(failureMessage).waitFor();
 
-    const alerted = tab.waitForEvent('dialog').then(async (dialog) => {
-      await dialog.dismiss();
-      return dialog.message();
-    });
+    const alertOnSaving = readNextAlert(tab);
     await pressButton(live, 'Save this run');
-    t.ok((await alerted).startsWith(failureMessage));
+    t.ok((await alertOnSaving).startsWith(failureMessage), 'saving a run');
+
+    const alertOnOpening = readNextAlert(tab);
+    await live.getByLabel('Open a saved run').setInputFiles(emptyFile('run.trace.jsonl'));
+    t.ok((await alertOnOpening).startsWith(failureMessage), 'opening a run');
+  },
+);
+
+visit(
+  "if the code for zip files cannot be loaded, the editor doesn't blame the student's file",
+  blank,
+  async (t, _, page, { address }) => {
+    const tab = await openEditorInNewTab(page, `${address}chapters/01-roles/exercise.ts.html`);
+    await tab.context().route('**/exercise-zip-*.js', (route) => route.abort());
+
+    await tab.locator('.file input[type=file]').setInputFiles(emptyFile('work.zip'));
+    const notice = tab.locator('.news').filter({ hasText: 'could not' });
+
+    t.ok((await notice.innerText()).startsWith(failureMessage));
   },
 );
 
@@ -133,6 +163,11 @@ visit(
     await tab.getByText(failureMessage).waitFor();
 
     t.ok(await tab.locator('main img[src*=".step-"]').first().isVisible());
+
+    // A link may lead to the middle of the lesson.
+    await tab.locator('#split-votes').scrollIntoViewIfNeeded();
+    const { y } = await tab.getByText(failureMessage).boundingBox();
+    t.ok(y >= 0, 'the notice stays in view');
   },
 );
 
