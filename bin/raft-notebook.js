@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command. It runs the compiled sources, because that starts several times as fast as compiling them each time.
+// The command. It runs the compiled sources, because that starts faster than compiling them each time.
 
 require('./node-version.js');
 
