@@ -174,6 +174,11 @@ test('loading a course fails at a mistake, with a message that locates it', asyn
       expected: /entry 1 of "hidden" is not one of the course's own tests for 03-voting/,
     },
     {
+      mistake: 'hiding a built-in test',
+      files: { 'course.json': '{ "hidden": ["03-voting/safety"] }' },
+      expected: /remove it if it names a built-in test/,
+    },
+    {
       mistake: 'a misnamed folder',
       files: { '3-voting/course.ts': validSuite },
       expected: /must be in a folder that is named after a chapter/,
