@@ -307,9 +307,19 @@ async function explainMissingWork(
         : undefined;
     }
 
-    const scope = { ...asked, checkChoice: stopAtPythonOrGo };
+    // The grader chooses one file for each chapter that the upload has.
+    const choices: ChosenFile[] = [];
+    const checkChoice = (choice: ChosenFile) => {
+      choices.push(choice);
+      return stopAtPythonOrGo(choice);
+    };
+    const scope = { ...asked, checkChoice };
     const { possibleHelper } = await openSubmissionInFolder(title, folder, scope);
-    // A file such as `ada.ts` is the work whatever it holds, because it is named after its student.
+    if (choices.every(({ isUntouched }) => isUntouched)) {
+      return `No code has been added to the exercise in ${title}.`;
+    }
+
+    // A file such as `ada.ts` is no helper, because it is named after its student.
     if (possibleHelper === undefined || originals.includes(possibleHelper)) return undefined;
     return `The submission ${title} has only ${sanitizeLine(possibleHelper)}, which defines no node.`;
   } catch (error) {

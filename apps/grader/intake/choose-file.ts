@@ -27,6 +27,8 @@ export interface ChosenFile {
   readonly tied: readonly LocatedFile[];
   /** Whether neither its name nor its code suggests the work, so that it may be just a helper. */
   readonly mayBeHelper?: boolean;
+  /** Whether the student has added no code to it, or to any other candidate. */
+  readonly isUntouched?: boolean;
 }
 
 /** What students were asked to hand in. */
@@ -106,6 +108,7 @@ export function chooseAmong(
     tied: rivals
       .filter((each) => remaining.includes(each) && differs(each))
       .map(({ found }) => found),
+    isUntouched: begun.length === 0,
   };
 }
 

@@ -27,7 +27,7 @@ import { findLatestWork } from '../../../../apps/grader/gradebook/latest-work.ts
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
-import { packageRoot } from '../../../../lib/files/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';
@@ -674,6 +674,29 @@ test('a note replaces no work, in either order or in one folder, and also with -
   const noteDownload = await openClassDownload(note, workFirstOut);
   const { latest, reviewNotes } = await findLatestWork([noteDownload], earlierRows, execSettings);
   t.deepEqual([latest.length, reviewNotes.length], [0, 1], 'no new work, and one warning');
+});
+
+test('an untouched exercise replaces no work, unless another exercise beside it is begun', async (t) => {
+  const blank = readPackageFile('chapters/01-roles/exercise.ts');
+  const work = createDownload('ada/01-roles/exercise.ts');
+  const untouched = createFolderWith({ 'ada/01-roles/exercise.ts': blank });
+  const partlyBegun = copyTogether(untouched, createDownload('ada/02-terms/exercise.ts'));
+
+  const out = createEmptyFolder();
+  await grade(work, out, '--seed', '1');
+  const resultsOfWork = readResults(out);
+  const output = await grade(untouched, out, '--continue');
+
+  const freshOut = createEmptyFolder();
+  await grade([work, untouched], freshOut, '--seed', '1');
+
+  t.match(output, /No code has been added to the exercise in ada\. That submission was skipped/);
+  t.deepEqual(readResults(out), resultsOfWork, 'with --continue');
+  t.deepEqual(readResults(freshOut), resultsOfWork, 'with both downloads');
+
+  const bothChapters = ['--chapter', '1', '--chapter', '2'];
+  const partlyBegunOutput = await grade([work, partlyBegun], createEmptyFolder(), ...bothChapters);
+  t.match(partlyBegunOutput, /Left out:\n {2}ada in .*: replaced by ada in /);
 });
 
 test('the list of changes puts removed and lower grades first, and gives their causes', (t) => {
