@@ -179,14 +179,16 @@ async function chooseHandIn(
   settings: GradingSettings,
 ): Promise<HandInChoice> {
   const last = handIns.at(-1);
-  const choiceOfLast = { counting: last, older: handIns.slice(0, -1), warnings: [] };
+  const lastAttempts = dropOutdatedAttempts(last?.submissions ?? []);
+  const choiceOfLast = {
+    counting: last && { path: last.path, submissions: lastAttempts.newest },
+    older: handIns.slice(0, -1),
+    warnings: lastAttempts.warnings,
+  };
 
-  // The graded work is an alternative only if it differs from the last hand-in.
-  let fallbackWork: StudentWork | undefined;
-  if (gradedWork && last) {
-    const { contentHash } = await hashHandIn(last);
-    if (contentHash !== gradedWork.contentHash) fallbackWork = gradedWork;
-  }
+  // If the graded work is among the hand-ins, it competes with them as in a fresh grading.
+  const fallbackWork =
+    gradedWork && !(await includesWork(handIns, gradedWork)) ? gradedWork : undefined;
 
   // Looking for work unpacks archives, so it is skipped if there is nothing to choose from.
   const hasOneSubmission = handIns.length === 1 && last?.submissions.length === 1;
@@ -218,6 +220,17 @@ async function chooseHandIn(
 
   if (!fallbackWork) return choiceOfLast;
   return { counting: undefined, older: [], warnings: describeSkipped(fallbackWork.originals) };
+}
+
+/** Whether the work is one of the hand-ins, or one of several attempts in a hand-in. */
+async function includesWork(handIns: readonly HandIn[], work: StudentWork): Promise<boolean> {
+  for (const { submissions } of handIns) {
+    const attempts = submissions.length > 1 ? submissions.map((each) => [each]) : [];
+    for (const uploads of [submissions, ...attempts]) {
+      if ((await hashContent(uploads)) === work.contentHash) return true;
+    }
+  }
+  return false;
 }
 
 /**

@@ -699,6 +699,30 @@ test('an untouched exercise replaces no work, unless another exercise beside it 
   t.match(partlyBegunOutput, /Left out:\n {2}ada in .*: replaced by ada in /);
 });
 
+test('if a student has handed in no work at all, continuing equals a fresh grading', async (t) => {
+  const blank = readPackageFile('chapters/01-roles/exercise.ts');
+  const onTime = createFolderWith({ 'ada_4001_90001_exercise.ts': blank });
+  const late = createFolderWith({ 'ada_LATE_4001_90009_exercise.ts': `// Sorry.\n${blank}` });
+  const together = copyTogether(onTime, late);
+
+  const freshOut = createEmptyFolder();
+  await grade(late, freshOut, '--seed', '2');
+
+  const cases = {
+    'two downloads': { first: onTime, then: [onTime, late] },
+    'a folder that has grown': { first: onTime, then: together },
+    'the same folder again': { first: together, then: together },
+  };
+  for (const [name, { first, then }] of Object.entries(cases)) {
+    const out = createEmptyFolder();
+    await grade(first, out, '--seed', '1');
+    // The new seed puts the earlier result out of date.
+    await grade(then, out, '--continue', '--seed', '2');
+
+    t.deepEqual(readResults(out), readResults(freshOut), name);
+  }
+});
+
 test('the list of changes puts removed and lower grades first, and gives their causes', (t) => {
   // `contentHash` stands for the student's work, and `gradingHash` for the settings.
   const row = (name, points, changes = {}) => ({
