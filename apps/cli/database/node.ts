@@ -7,7 +7,7 @@ import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { fixedMembersMessage } from '../../database/abilities.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
 import { startDatabaseNode } from '../../database/start.ts';
-import { addStartedNode } from '../../database/started-nodes.ts';
+import { addStartedNode, describeDeletedNode } from '../../database/started-nodes.ts';
 import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import type { CustomNodeFlags } from './custom-node.ts';
 import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
@@ -32,6 +32,9 @@ export const command = createSubcommand('node', 'Runs a single node of a cluster
 
 async function runNode(name: string, flags: NodeFlags): Promise<void> {
   const cluster = readClusterFile(join(flags.data, 'cluster.json'));
+  const refusal = describeDeletedNode(flags.data, name);
+  if (refusal !== undefined) throw new UsageError(refusal);
+
   const { rules, canChangeMembers } = await loadChosenNode(flags);
 
   // A node that knows nothing of membership changes would assume that it is a voter, and disturb

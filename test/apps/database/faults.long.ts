@@ -17,6 +17,7 @@ import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { isNightly } from '../../tiers.ts';
 import { nodeProgram, prepareProcesses } from './clusters.ts';
+import { unlistStartedNode } from './folders.ts';
 
 const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0.2)) * 60_000;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
@@ -156,8 +157,9 @@ async function checkWipedFolder(t: test.Test): Promise<void> {
   rmSync(join(data, 'aside', 'disk.log'));
   renameSync(join(data, 'aside'), join(data, node));
   await retry(() => processes.remove(node));
-  // The receipt, a file next to the node's folder, is how the node knows that it has run before.
+  // The receipt and started.txt, next to the node's folder, tell the node that it has run before.
   rmSync(join(data, `${node}.receipt`));
+  unlistStartedNode(data, node);
   await retry(() => processes.add(node));
 }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { withCluster } from './clusters.ts';
-import { createEmptyFolder } from './folders.ts';
+import { createEmptyFolder, unlistStartedNode } from './folders.ts';
 
 async function waitUntil(isDone: () => Promise<boolean>): Promise<void> {
   const end = performance.now() + 40_000;
@@ -41,10 +41,11 @@ async function wipeFollower(processes, data: string) {
     return (states[victim]?.commitIndex ?? 0) >= (states[leader]?.commitIndex ?? Infinity);
   });
 
-  // The receipt proves that the node has run before, and would keep it from starting.
+  // The receipt and started.txt prove that the node has run before, and would keep it from starting.
   await processes.crash(victim);
   rmSync(join(data, victim), { recursive: true });
   rmSync(join(data, `${victim}.receipt`));
+  unlistStartedNode(data, victim);
   processes.start(victim);
 
   // Either the leader notices the loss, or a new leader fills the victim's log without noticing.

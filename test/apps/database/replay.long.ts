@@ -12,7 +12,7 @@ import { packageRoot } from '../../../lib/files/root.ts';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 import { port, prepareProcesses, withCluster, withProcesses } from './clusters.ts';
-import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
+import { createEmptyFolder, copyReleasedFolder, unlistStartedNode } from './folders.ts';
 
 const nodes = ['A', 'B', 'C'];
 const slow = { timeout: 120_000 };
@@ -40,6 +40,7 @@ test(
       await processes.remove(follower);
       fs.rmSync(join(data, follower, 'disk.log'));
       fs.rmSync(receiptOf(follower));
+      unlistStartedNode(data, follower);
       await processes.add(follower);
 
       t.equal(await client.get('x'), '4');
