@@ -19,7 +19,7 @@ import { Log, logOf } from '../../lib/node/log.ts';
 import { tableOf } from '../../lib/node/table.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type { AdapterSessions } from './adapter-sessions.ts';
-import { noteExecuted } from './adapter-sessions.ts';
+import { noteExecuted, noteRestored } from './adapter-sessions.ts';
 
 /** A request that the leader has accepted, but not yet applied. */
 interface PendingRequest {
@@ -106,24 +106,15 @@ function copyOf<Value>(value: Value): Value {
 /** Executes the entries that a step has applied, and answers the requests that they belong to. */
 function executeApplied(before: AdapterState, state: NodeState, effects: readonly Effect[]) {
   const snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
-  const fromSnapshot = restoreNewerSnapshot(before, state);
-  const hasNewerSnapshot = fromSnapshot !== before;
   const answers: Effect[] = [];
   let next = before;
 
   // A step may apply entries on both sides of a new snapshot. The snapshot's store takes over just
   // before the first entry that follows it, or else at the end of the step.
-  const catchUpWithSnapshot = () => {
-    if (!hasNewerSnapshot) return;
-    // Once an entry after the snapshot has been executed, the snapshot's store is outdated.
-    if (next.applied > snapshotIndex) return;
-    next = { ...next, machine: fromSnapshot.machine, applied: fromSnapshot.applied };
-  };
-
   for (const effect of effects) {
     if (effect.type !== 'apply') continue;
     const { index, command } = effect;
-    if (index > snapshotIndex) catchUpWithSnapshot();
+    if (index > snapshotIndex) next = restoreNewerSnapshot(next, state);
 
     const { store, result } = execute(next.machine, command);
     const match = next.waiting.find(
@@ -142,16 +133,15 @@ function executeApplied(before: AdapterState, state: NodeState, effects: readonl
     }
   }
 
-  catchUpWithSnapshot();
-  return { next, answers };
+  return { next: restoreNewerSnapshot(next, state), answers };
 }
 
 /** A node with snapshots never applies the entries that a snapshot has replaced. */
 function restoreNewerSnapshot(adapter: AdapterState, { snapshot }: NodeState): AdapterState {
-  if (snapshot && snapshot.lastIncludedIndex > adapter.applied) {
-    return { ...adapter, machine: tableOf(snapshot.machine), applied: snapshot.lastIncludedIndex };
-  }
-  return adapter;
+  if (!snapshot || snapshot.lastIncludedIndex <= adapter.applied) return adapter;
+
+  const { machine, lastIncludedIndex: applied } = snapshot;
+  return { ...adapter, ...noteRestored(machine), machine: tableOf(machine), applied };
 }
 
 /** Throws if the node would misread the disk's sessions, snapshot, or changes of members. */

@@ -17,7 +17,7 @@ import { isRead } from '../../lib/node/key-value.ts';
 import { logOf } from '../../lib/node/log.ts';
 import { supportsMembershipChanges, fixedMembersMessage } from './abilities.ts';
 import type { NumberedCommand } from './adapter-sessions.ts';
-import { buildLabel, endsInLabel, hasReachedNumber } from './adapter-sessions.ts';
+import { buildLabel, endsInLabel, hasReachedNumber, mayBeInSnapshot } from './adapter-sessions.ts';
 import type { AdaptedState } from './adapter.ts';
 import { isAdapted } from './adapter.ts';
 import { PendingAttempts, requestKeyOf } from './attempts.ts';
@@ -246,7 +246,9 @@ export class HttpApi {
     state: AdaptedState,
   ): Promise<ClientAnswer | undefined> {
     const { client, sequence } = command;
+    const isInSnapshot = mayBeInSnapshot(state.adapter, command);
     const isRepeated =
+      isInSnapshot ||
       hasReachedNumber(state.adapter, logOf(state), command) ||
       [...this.labeledWrites].some(
         (other) => other.client === client && other.sequence >= sequence,
@@ -265,9 +267,16 @@ export class HttpApi {
 
     this.expectUsableNumber(command);
     const session = sessionOf(this.host.state, client);
-    // If a change of leaders has discarded the earlier attempt, the client has to try again.
-    if (session?.sequence !== sequence) return { ...answer, applied: false };
-    return { ...answer, result: session.result };
+    if (session?.sequence === sequence) return { ...answer, result: session.result };
+    if (isInSnapshot) {
+      throw new HttpRefusal(
+        410,
+        'This client has used this sequence number or a higher one, but the result was lost in a snapshot. This attempt changed nothing, but an earlier attempt might have been executed. Read the key with GET to check, and use a higher number for the next write.',
+      );
+    }
+
+    // A change of leaders has discarded the earlier attempt, so the client has to try again.
+    return { ...answer, applied: false };
   }
 
   /** Executes a command under a client name that this node makes up. */

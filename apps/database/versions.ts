@@ -12,6 +12,12 @@ import type { NodeId } from '../../lib/node/contract.ts';
  */
 export const applyVersion = 1;
 
+/**
+ * The same for a user's node, which never talks to a built-in one. In version 1, the adapter knows
+ * only labels that are reads (see adapter-sessions.ts), so it would execute a retry again.
+ */
+export const customApplyVersion = 2;
+
 /** What a node announces. Later releases must keep these fields, so this one can read them. */
 export interface PeerVersion {
   readonly applyVersion: number;
@@ -41,17 +47,17 @@ export function describeVersionMismatch(
     );
   }
 
-  if (remote.applyVersion !== local.applyVersion) {
-    const older = remote.applyVersion < local.applyVersion ? peer : id;
+  if (remote.isOwn !== local.isOwn) {
     return (
-      `${refuses}, because the two nodes apply log entries differently: ${peer} uses version ${remote.applyVersion}, and ${id} uses version ${local.applyVersion}. ` +
-      `Upgrade raft-notebook on ${older}, and restart ${older}.`
+      `${refuses}: only ${local.isOwn ? id : peer} runs with \`--node\` or \`--exec\`, so the two nodes might apply log entries differently. ` +
+      `Start all nodes with the same implementation.`
     );
   }
 
-  if (remote.isOwn === local.isOwn) return undefined;
+  if (remote.applyVersion === local.applyVersion) return undefined;
+  const older = remote.applyVersion < local.applyVersion ? peer : id;
   return (
-    `${refuses}: only ${local.isOwn ? id : peer} runs with \`--node\` or \`--exec\`, so the two nodes might apply log entries differently. ` +
-    `Start all nodes with the same implementation.`
+    `${refuses}, because the two nodes apply log entries differently: ${peer} uses version ${remote.applyVersion}, and ${id} uses version ${local.applyVersion}. ` +
+    `Upgrade raft-notebook on ${older}, and restart ${older}.`
   );
 }

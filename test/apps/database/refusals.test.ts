@@ -9,8 +9,10 @@ import { adaptToDatabase } from '../../../apps/database/adapter.ts';
 import { Host } from '../../../apps/database/host.ts';
 import { HttpApi } from '../../../apps/database/http.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
-import { buildLabel } from '../../../apps/database/adapter-sessions.ts';
-import { Log } from '../../../lib/node/log.ts';
+import { buildLabel, hashCommand } from '../../../apps/database/adapter-sessions.ts';
+import { applyCommand } from '../../../lib/node/key-value.ts';
+import { Log, logOf } from '../../../lib/node/log.ts';
+import { textbookNode } from '../../plain/family/textbook.ts';
 import figure2 from '../../plain/figure-2.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -97,7 +99,7 @@ async function startCluster(t, node, saved = undefined) {
     return reply;
   }
 
-  return { step, settle, send, ask, host, disk };
+  return { step, settle, send, ask, host, disk, states, inFlight };
 }
 
 /** Waits for the replies to these attempts, and returns their HTTP statuses. */
@@ -219,6 +221,94 @@ test("a label whose write was lost does not claim another client's equal write",
   const retry = await ask('PUT', `/x?if=1&${annsNumber}`, '2');
 
   t.deepEqual([other.status, retry.status], [200, 412]);
+});
+
+test('a label that 0.15.0 has stored still identifies a retry', async (t) => {
+  const commands = [`session:ann:1:${hashCommand('x=old')}?`, 'x=old', 'x=new'];
+  const saved = savedWith(...commands.map((command) => ({ command })));
+  const { ask } = await startCluster(t, adaptToDatabase(figure2), saved);
+
+  const retry = await ask('PUT', `/x?${annsNumber}&exact`, 'old');
+
+  t.deepEqual(retry, { status: 200, text: 'old' });
+  t.equal((await ask('GET', '/x?exact')).text, 'new');
+});
+
+const nodeWithSnapshots = adaptToDatabase(textbookNode(['snapshots'], { entriesPerSnapshot: 3 }));
+
+/** Asserts that Ann's retry of `x=old` is refused and leaves x alone, and that new writes work. */
+async function expectOnlyNewWrites(t, ask, sequence: number) {
+  const put = async (client, number, value) =>
+    (await ask('PUT', `/x?client=${client}&sequence=${number}`, value)).status;
+
+  t.equal(await put('ann', sequence, 'old'), 410);
+  t.equal((await ask('GET', '/x?exact')).text, 'new');
+
+  t.equal(await put('ann', sequence + 1, 'next'), 200, "Ann's next write is executed");
+  t.equal(await put('ann', sequence + 1, 'next'), 200, 'and its retry gets the result');
+  t.equal(await put('constructor', 1, 'other'), 200, "a new client's write is executed");
+  t.equal((await ask('GET', '/x?exact')).text, 'other');
+}
+
+test("a retry gets its result after the leader's own snapshot, and is refused after a restart", async (t) => {
+  const first = await startCluster(t, nodeWithSnapshots);
+  await first.ask('PUT', `/x?${annsNumber}`, 'old');
+  for (let count = 0; count < 3; count++) await first.ask('PUT', '/x', 'new');
+
+  t.equal((await first.ask('PUT', `/x?${annsNumber}`, 'old')).status, 200);
+
+  const { currentTerm, votedFor, log, snapshot } = first.host.state;
+  const saved = { currentTerm, votedFor, log: logOf({ log }), snapshot };
+  const restarted = await startCluster(t, nodeWithSnapshots, saved);
+
+  await expectOnlyNewWrites(t, restarted.ask, 1);
+});
+
+test('a retry is refused if a snapshot ends between the label and its write', async (t) => {
+  const label = buildLabel({ client: 'ann', sequence: 1, command: 'x=old' });
+  const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1, machine: applyCommand({}, label) };
+  const whole = savedWith({ command: label }, { command: 'x=old' }, { command: 'x=new' });
+  const saved = { ...whole, log: whole.log.compactedTo(1, 1), snapshot };
+
+  const { ask } = await startCluster(t, nodeWithSnapshots, saved);
+
+  await expectOnlyNewWrites(t, ask, 1);
+});
+
+test('a follower that has installed a snapshot refuses a retry once it leads, and all stores agree', async (t) => {
+  const { ask, step, settle, host, states, inFlight } = await startCluster(t, nodeWithSnapshots);
+  await ask('PUT', `/x?${annsNumber}`, 'first');
+
+  async function stepWithoutA(id, event) {
+    await step(id, event);
+    while (inFlight.length > 0) {
+      const message = inFlight.shift();
+      if (message.to !== 'A') await step(message.to, message);
+    }
+  }
+
+  // While A is cut off, B leads, executes Ann's write 2, and compacts its log.
+  await stepWithoutA('B', { type: 'ElectionTimeout' });
+  const label = buildLabel({ client: 'ann', sequence: 2, command: 'x=old' });
+  for (const command of [label, 'x=old', 'x=new', 'y=1', 'y=2', 'y=3']) {
+    await stepWithoutA('B', { type: 'ClientRequest', command });
+  }
+
+  // A catches up from B's snapshot, and then wins an election.
+  for (let count = 0; count < 3; count++) {
+    await step('B', { type: 'HeartbeatTimeout' });
+    await settle();
+  }
+  await step('A', { type: 'ElectionTimeout' });
+  await settle();
+
+  await expectOnlyNewWrites(t, ask, 2);
+
+  await step('A', { type: 'HeartbeatTimeout' });
+  await settle();
+  for (const { machine, adapter } of [host.state, states.B, states.C]) {
+    t.deepEqual([{ ...machine }, { ...adapter.machine }], [host.state.machine, host.state.machine]);
+  }
 });
 
 test('a retry gets its result after the store has dropped its deleted key', async (t) => {
