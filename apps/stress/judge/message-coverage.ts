@@ -34,6 +34,8 @@ const maxUnreadFields = 16;
 
 export class MessageCoverage {
   readonly messageTypes = new Map<string, MessageTypeStats>();
+  /** The highest log index that an AppendEntries has reached. */
+  highestIndex = 0;
   private readonly found = new Set<MessageFeature>();
 
   /** `request` is the one that the message answers, if that is known. */
@@ -73,6 +75,7 @@ export class MessageCoverage {
       if (parsed.last) found.add('lastLogIndex and lastLogTerm');
     } else if (parsed.kind === 'AppendEntries') {
       found.add('AppendEntries');
+      this.highestIndex = Math.max(this.highestIndex, (parsed.prev?.index ?? 0) + parsed.count);
       if (parsed.termRanges?.length) found.add('entries with their place and term');
       if (parsed.leaderCommit !== undefined) found.add('the field leaderCommit');
     } else if (parsed.kind === 'Reply') {

@@ -5,6 +5,7 @@
 import type { StressCheck } from '../judge/checks.ts';
 import { stressChecks } from '../judge/checks.ts';
 import type { StressJudge } from '../judge/judge.ts';
+import { hasHiddenRules } from '../judge/unknown-names.ts';
 
 /** The rules that are off unless the messages are understood. */
 export const messageRules = Object.values(stressChecks).filter(({ needs }) => needs.length > 0);
@@ -24,8 +25,8 @@ const rulesByArea: Readonly<Record<string, readonly StressCheck[]>> = {
 
 /**
  * Describes a run in which no rule was broken. The sentence begins with `claim`, such as "Nothing
- * is broken", unless no rule for elections or no rule for logs was checked. In that case, it means
- * little that nothing was found.
+ * is broken", unless an unknown name kept a rule off, or no rule for elections or no rule for logs
+ * was checked. In those cases, it means little that nothing was found.
  */
 export function describeRuleCoverage(judge: StressJudge, claim: string): string {
   const checked = listCheckedRules(judge);
@@ -37,7 +38,6 @@ export function describeRuleCoverage(judge: StressJudge, claim: string): string 
     .filter(([, rules]) => !rules.some((rule) => checked.includes(rule)))
     .map(([area]) => area);
   const count = `${checked.length} of the ${all} could be checked`;
-  return uncheckedAreas.length > 0
-    ? `Only ${count} (none about ${uncheckedAreas.join(' or ')})`
-    : `${claim}, but only ${count}`;
+  if (uncheckedAreas.length > 0) return `Only ${count} (none about ${uncheckedAreas.join(' or ')})`;
+  return hasHiddenRules(judge.messageCoverage) ? `Only ${count}` : `${claim}, but only ${count}`;
 }

@@ -3,8 +3,6 @@
 // finds the messages that are to blame, and drafts that file. Each new line has a question mark, so
 // that no guess counts until the user has confirmed it.
 
-import { isRecord } from '../../../lib/node/canonical.ts';
-import type { MessageFeature } from '../judge/checks.ts';
 import { missingTypeLabel } from '../judge/fields.ts';
 import type { StressJudge } from '../judge/judge.ts';
 import { looksLikePayload } from '../judge/message.ts';
@@ -12,38 +10,22 @@ import type { RaftFieldName, RaftMessageKind, NameMapping } from '../judge/names
 import { undecidedMark, inferRaftField, inferMessageKind } from '../judge/names.ts';
 import type { MessageTypeStats } from '../judge/message-coverage.ts';
 import { looksLikeEnumValue } from '../judge/message-coverage.ts';
+import {
+  listTypesThatHideRules,
+  listUnreadFields,
+  messageKindByFeature,
+} from '../judge/unknown-names.ts';
 import { messageRules } from './coverage.ts';
-
-/** For a feature that a rule needs, the message that should have had it. */
-const messageKindByFeature: Partial<Record<MessageFeature, string>> = {
-  'lastLogIndex and lastLogTerm': 'RequestVote',
-  'the field voteGranted': 'the reply to RequestVote',
-  'entries with their place and term': 'AppendEntries',
-  'the field leaderCommit': 'AppendEntries',
-  'the field success': 'the reply to AppendEntries',
-};
-
-/**
- * Matches fields such as `from`, `leaderId`, and `node_id`. They name a node, which no rule needs.
- */
-const nodeFieldPattern =
-  /^(from|to|src|dest|((leader|candidate|sender|follower|node|server)[_-]?)?(id)?)$/i;
-
-/** Lists the unread fields that might matter, with a sample value. An empty object can't matter. */
-const listUnreadFields = ({ unread }: MessageTypeStats) =>
-  [...unread].filter(
-    ([name, value]) =>
-      !nodeFieldPattern.test(name) && (!isRecord(value) || looksLikePayload(value)),
-  );
 
 /** Lists the message types whose unread parts might turn a rule on. */
 export function listUnreadMessageTypes({ messageCoverage }: StressJudge): MessageTypeStats[] {
   const missingFeatures = messageRules.flatMap((rule) => messageCoverage.listMissingFeatures(rule));
   if (missingFeatures.length === 0) return [];
 
+  const hidingRules = listTypesThatHideRules(messageCoverage);
   return [...messageCoverage.messageTypes.values()].filter((stats) => {
     const isUnderstood = stats.means !== undefined;
-    if (!isUnderstood) return true;
+    if (!isUnderstood || hidingRules.includes(stats)) return true;
 
     const shouldHaveFeature = missingFeatures.some(
       (feature) => messageKindByFeature[feature] === stats.means,

@@ -11,6 +11,7 @@ import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.
 import type { StressFinding, StressJudge } from '../judge/judge.ts';
 import type { MessageTypeStats } from '../judge/message-coverage.ts';
 import type { FaultEvent, TimedEvent } from '../judge/recording.ts';
+import { hasHiddenRules } from '../judge/unknown-names.ts';
 import { buildSlownessSections } from './slowness.ts';
 import { messageRules, describeRuleCoverage, listCheckedRules } from './coverage.ts';
 import { describeUnreadMessageType, listUnreadMessageTypes } from './names-draft.ts';
@@ -55,9 +56,13 @@ function findInconclusiveReason({ header, ending, history }: StressJudge): strin
   return undefined;
 }
 
+/** True if no message rule was checked, or if an unknown name kept one off. */
+const hasCheckedTooLittle = (judge: StressJudge) =>
+  listCheckedRules(judge).length === 0 || hasHiddenRules(judge.messageCoverage);
+
 export function computeStressVerdict(judge: StressJudge): StressVerdict {
   if (judge.finding || judge.ending?.failure) return 'broken';
-  if (listCheckedRules(judge).length === 0) return 'undecided';
+  if (hasCheckedTooLittle(judge)) return 'undecided';
   return findInconclusiveReason(judge) === undefined ? 'holds' : 'undecided';
 }
 
@@ -120,6 +125,11 @@ function buildFindingSection(
   return { heading: formatProofHeading(finding, formatGroupSuffix(judge)), isBad: true, lines };
 }
 
+const hiddenRulesLine: LabeledLine = [
+  '',
+  'The messages have names that `stress` does not know, so a bug might have gone unnoticed, and the exit code is 2. See "Rules that were off" below.',
+];
+
 function buildNoFindingSection(judge: StressJudge): SummarySection {
   const reason = findInconclusiveReason(judge);
   if (reason !== undefined) {
@@ -130,19 +140,21 @@ function buildNoFindingSection(judge: StressJudge): SummarySection {
     return { heading: 'Could not judge', isBad: true, lines };
   }
 
-  const warning = listCheckedRules(judge).length === 0 && ({ isBad: true } as const);
+  const warning = hasCheckedTooLittle(judge) && ({ isBad: true } as const);
+  const nameLines = hasHiddenRules(judge.messageCoverage) ? [hiddenRulesLine] : [];
   if (judge.header.test !== undefined) {
     return {
       ...warning,
       heading:
         describeRuleCoverage(judge, 'The judge found no broken rule') + formatGroupSuffix(judge),
-      lines: buildNoFindingLines(judge),
+      lines: [...nameLines, ...buildNoFindingLines(judge)],
     };
   }
   return {
     ...warning,
     heading: describeRuleCoverage(judge, 'Nothing is broken in this run'),
     lines: [
+      ...nameLines,
       [
         '',
         'The answers to clients were linearizable, and the cluster was serving requests at the end.',

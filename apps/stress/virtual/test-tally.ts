@@ -34,6 +34,7 @@ const provesBrokenRule = ({ breaksRule, isAssumed }: CourseTestOutcome) => break
 const suggestsBrokenRule = ({ breaksRule, isAssumed }: CourseTestOutcome) =>
   breaksRule && isAssumed;
 const hasFinding = ({ heading }: CourseTestOutcome) => heading !== undefined;
+const hidesRules = ({ hasHiddenRules }: CourseTestOutcome) => hasHiddenRules;
 /** Porcupine, the tester's linearizability checker, ran out of time. */
 const isHistoryUnchecked = ({ ending }: CourseTestOutcome) => ending?.isHistoryUnchecked === true;
 
@@ -43,6 +44,7 @@ const signsOfInterest = [
   provesBrokenRule,
   hasFinding,
   isUndecided,
+  hidesRules,
   (each: CourseTestOutcome) => each.hasAdvice,
 ];
 const scoreInterest = (outcome: CourseTestOutcome) =>
@@ -98,6 +100,7 @@ export class CourseTestTally {
       outcome.rule,
       outcome.isAssumed,
       isHistoryUnchecked(outcome),
+      hidesRules(outcome),
     ].join('\n');
     const known = this.byKind.get(kind);
     const isBetter = !known || (outcome.hasAdvice && !known.outcome.hasAdvice);
@@ -123,7 +126,7 @@ export class CourseTestTally {
   get verdict(): StressVerdict {
     const { groups } = this;
     if (countRuns(groups, isFailed) + countRuns(groups, hasFinding) > 0) return 'broken';
-    if (this.rules === 0) return 'undecided';
+    if (this.rules === 0 || countRuns(groups, hidesRules) > 0) return 'undecided';
     return countRuns(groups, isUndecided) > 0 ? 'undecided' : 'holds';
   }
 
@@ -191,6 +194,7 @@ function describeCounts(groups: readonly Group[]): string {
     [provesBrokenRule, 'a rule is broken in #'],
     [suggestsBrokenRule, 'a rule may be broken in #'],
     [isUndecided, '# could not be finished'],
+    [hidesRules, 'unknown names kept rules from being checked in #'],
   ] as const;
 
   const phrases: string[] = [];

@@ -69,6 +69,7 @@ test('the headline counts the rules, and says that nothing is broken only if ele
       run: scriptWithEpochs(),
       // "Only 4 of the 13 message rules …"
       headline: /^Only \d+ of the \d+ message rules could be checked \(none about logs\)\n/,
+      verdict: 'undecided',
     },
     {
       run: new Script(),
@@ -84,6 +85,87 @@ test('the headline counts the rules, and says that nothing is broken only if ele
     t.match(summaryOf(run), headline);
     t.equal(computeStressVerdict(run.judge), verdict);
   }
+  t.end();
+});
+
+/** A clean run of a program that passes each message through `rewrite` before it sends it. */
+function scriptWithMessages(rewrite: (body) => object, names?: unknown) {
+  const run = new Script(3, names);
+  // As on a real network, a field that is undefined isn't sent.
+  const toWire = (body) => JSON.parse(JSON.stringify(rewrite(body)));
+  const exchange = (request, reply) => {
+    run.deliver(run.send('n1', 'n2', toWire(request)));
+    run.deliver(run.send('n2', 'n1', toWire(reply)));
+  };
+  const append = { type: 'append', term: 1, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+
+  exchange(
+    { type: 'request_vote', term: 1, lastLogIndex: 0, lastLogTerm: 0 },
+    { type: 'vote_reply', term: 1, voteGranted: true },
+  );
+  exchange({ ...append, entries: [{ term: 1 }] }, { type: 'append_reply', term: 1, success: true });
+  // No rule needs this message.
+  run.send('n1', 'n3', { type: 'gossip', peers: ['n1', 'n2'], load: 1 });
+  return finish(run);
+}
+
+/** Returns a `rewrite` that replaces the name of a type or a field. */
+const renaming = (name: string, newName: string) => (body) =>
+  JSON.parse(JSON.stringify(body).replaceAll(`"${name}"`, `"${newName}"`));
+
+test('a clean run is undecided if one name that a rule needs is unknown, until a names file has it', (t) => {
+  const fields =
+    'lastLogIndex lastLogTerm voteGranted prevLogIndex prevLogTerm entries leaderCommit success';
+  const types = {
+    request_vote: 'RequestVote',
+    vote_reply: 'RequestVoteReply',
+    append_reply: 'AppendEntriesReply',
+  };
+  const cases = [
+    ...fields.split(' ').map((name) => ({ name, names: { fields: { tapir: name } } })),
+    ...Object.entries(types).map(([name, tapir]) => ({ name, names: { types: { tapir } } })),
+  ];
+
+  for (const { name, names } of cases) {
+    const unnamed = scriptWithMessages(renaming(name, 'tapir'));
+    const named = scriptWithMessages(renaming(name, 'tapir'), names);
+
+    t.equal(computeStressVerdict(unnamed.judge), 'undecided', name);
+    // "Only 9 of the 13 … the exit code is 2 … Fields not read: tapir."
+    t.match(summaryOf(unnamed), /^Only \d+ of.*the exit code is 2.*tapir/s, name);
+    t.equal(computeStressVerdict(named.judge), 'holds', name);
+  }
+  t.end();
+});
+
+test('a clean run holds if the program only lacks a feature, or has extra fields', (t) => {
+  const extras = { sentAt: 1_700_000_000_000, traceId: 'f3a9' };
+  const programs = {
+    'extra fields': (body) => ({ ...body, ...extras, attempt: 1 }),
+    'no leaderCommit': (body) => ({ ...body, ...extras, leaderCommit: undefined }),
+    'only heartbeats': (body) => ({ ...body, ...(body.entries && { entries: [] }), attempt: 1 }),
+    'neither entries nor leaderCommit': (body) => ({
+      ...body,
+      entries: undefined,
+      leaderCommit: undefined,
+      attempt: 1,
+    }),
+  };
+
+  for (const [label, rewrite] of Object.entries(programs)) {
+    t.equal(computeStressVerdict(scriptWithMessages(rewrite).judge), 'holds', label);
+  }
+  t.end();
+});
+
+test('a clean run is undecided if an extra field that might hold entries turns the rules for logs off', (t) => {
+  const withMembers = (body) => ({ ...body, members: ['n1', 'n2', 'n3'] });
+
+  const unnamed = scriptWithMessages(withMembers);
+  const ignored = scriptWithMessages(withMembers, { fields: { members: 'ignore' } });
+
+  t.equal(computeStressVerdict(unnamed.judge), 'undecided');
+  t.equal(computeStressVerdict(ignored.judge), 'holds');
   t.end();
 });
 
