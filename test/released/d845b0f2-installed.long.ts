@@ -1,4 +1,4 @@
-// A program that follows the manual of release 0.14.0 (commit 401df15c) must work unchanged with
+// A program that follows the manual of release 0.15.0 (commit d845b0f2) must work unchanged with
 // today's package. These tests use the project that its `init` wrote, and the import paths that its
 // manual shows. A link to this checkout would not do as the package: a checkout has files that the
 // package lacks, and may lack the type declarations.
@@ -12,9 +12,9 @@ import { packageRoot, readPackageFile } from '../../lib/files/root.ts';
 import { envOutsideNpm } from '../apps/cli/command.ts';
 import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
-import { filesOf } from './files.ts';
+import { copyLatestFolder, filesOf } from './files.ts';
 
-const { storedJson } = filesOf('401df15c');
+const { storedJson } = filesOf('d845b0f2');
 
 const binaryOf = (name: string, file: string) => join(packageRoot, 'node_modules', name, file);
 
@@ -50,7 +50,8 @@ function installPackage(): string {
   const declarationFlags = ['-p', 'tools/tsconfig.types.json', '--outDir', join(installed, 'dist')];
   execFileSync(process.execPath, [nativeTsc, ...declarationFlags], { cwd: packageRoot });
 
-  for (const name of Object.keys(dependencies)) {
+  // A course's tsconfig.json names @types/node, which npm installs because @types/tape needs it.
+  for (const name of new Set([...Object.keys(dependencies), '@types/node'])) {
     mkdirSync(dirname(join(modules, name)), { recursive: true });
     symlinkSync(join(packageRoot, 'node_modules', name), join(modules, name), 'junction');
   }
@@ -61,11 +62,12 @@ const modules = installPackage();
 
 /** Unpacks the stored project, with its blank exercises, and gives it today's package. */
 function installProject(t: test.Test): string {
-  const project = copyReleasedFolder(t, '401df15c/project');
+  const project = copyLatestFolder(t, 'project');
   symlinkSync(modules, join(project, 'node_modules'), 'junction');
   return project;
 }
 
+/** The exercises of 0.14.0 differ only in comments, so their solutions serve here, too. */
 function installSolvedProject(t: test.Test): string {
   const project = installProject(t);
   cpSync(copyReleasedFolder(t, '401df15c/solved'), project, { recursive: true });
@@ -87,7 +89,7 @@ for (const [name, runner] of Object.entries({ tsx, 'ts-node': tsNode })) {
 
 test("each chapter's blank exercise and bug.ts load, and so does the capstone", (t) => {
   const project = installProject(t);
-  const chapters = Object.keys(storedJson('gaps.json'));
+  const chapters = Object.keys(filesOf('401df15c').storedJson('gaps.json'));
   const files = chapters.flatMap((chapter) =>
     ['exercise.ts', 'bug.ts'].map((file) => `./chapters/${chapter}/${file}`),
   );
@@ -113,10 +115,22 @@ for (const [kind, install, folder] of [
   });
 }
 
-/**
- * By import path, the names that the manual shows. The paths are those in docs/api.md, except for
- * `steps.ts`, which it kept only for programs of older releases.
- */
+for (const [name, unpack] of Object.entries({
+  course: (t) => copyLatestFolder(t, 'course'),
+  handout: (t) => copyReleasedFolder(t, 'd845b0f2/handout'),
+})) {
+  test(`\`tsc\` finds no error in the ${name}, which has an instructor's own chapter`, (t) => {
+    const copy = unpack(t);
+    symlinkSync(modules, join(copy, 'node_modules'), 'junction');
+
+    const { status, stdout } = runNode(copy, nativeTsc, '--noEmit', '-p', '.');
+
+    t.equal(status, 0, stdout);
+    t.end();
+  });
+}
+
+/** For each import path in docs/api.md, the names that the manual shows. */
 const shownImports = Object.entries<{ values: string[]; types: string[] }>(
   storedJson('imports.json.gz'),
 );
@@ -174,7 +188,7 @@ test('the package has its version, and the files that the commands in the manual
     'suites/03-voting.ts',
   ].filter((file) => !existsSync(join(installed, file)));
 
-  // "0.14.0"
+  // "0.15.0"
   t.match(stdout, /^\d+\.\d+\.\d+/);
   t.deepEqual(missing, []);
   t.end();
