@@ -6,7 +6,7 @@
 // - run/live-run.ts is the model: a scripted run plus the reader's moves.
 // - stage/cluster-view.tsx draws the cluster, and figure/live.tsx builds a figure around it.
 // - challenges/, playground/, tour/, and workshop/ each hold one feature.
-// - platform/ wraps the browser's storage, scrolling, and files.
+// - platform/ wraps the browser's storage, history, scrolling, and files.
 
 import { render } from 'preact';
 import { chapters } from '../../../chapters/chapters.ts';
@@ -15,6 +15,8 @@ import { addReturnAnchors, scrollToReturnAnchor } from './challenges/return-link
 import { startFigures } from './figure/start.tsx';
 import { isEmbedded, showWholePage } from './lecture/embed.ts';
 import { LoadFailure, LoadFailureNotice, loadOnDemand } from './platform/on-demand.tsx';
+import type { ReaderState } from './platform/reader-state.ts';
+import { openReaderState } from './platform/reader-state.ts';
 import { loadChapterChallenges } from './run/load-scenarios.ts';
 import { startWhatBreaks } from './figure/what-breaks.tsx';
 
@@ -32,7 +34,7 @@ function openDroppedFiles(): void {
 
 async function startPlayground(box: HTMLElement): Promise<void> {
   const { Playground } = await loadOnDemand(import('./playground/playground.tsx'));
-  render(<Playground />, box);
+  render(<Playground state={openReaderState('chapter')} />, box);
 }
 
 /** A challenge is a puzzle in which the reader plays the network. Each has its own page. */
@@ -53,7 +55,12 @@ async function startChallenge(): Promise<void> {
   const following = next ? { name: next, title: nextTitle } : undefined;
   const chapterWithChallenges = { ...chapter, challenges };
   render(
-    <ChallengeGame {...{ challenge, isFirst }} chapter={chapterWithChallenges} next={following} />,
+    <ChallengeGame
+      {...{ challenge, isFirst }}
+      state={openReaderState('moves')}
+      chapter={chapterWithChallenges}
+      next={following}
+    />,
     box,
   );
 }
@@ -62,28 +69,28 @@ async function startChallenge(): Promise<void> {
  * A lesson embeds, as JSON, the runs that break without its rules. Returns true if the address
  * leads to one of those runs.
  */
-async function startBrokenRuns(address: string): Promise<boolean> {
+async function startBrokenRuns(state: ReaderState): Promise<boolean> {
   const data = document.querySelector<HTMLElement>('#what-breaks');
   const chapter = chapters.find(({ name }) => name === data?.dataset.chapter);
   if (!data || !chapter) return false;
-  return startWhatBreaks(chapter, JSON.parse(data.textContent) as MissingPartResult[], address);
+  return startWhatBreaks(chapter, JSON.parse(data.textContent) as MissingPartResult[], state);
 }
 
 async function startPage(): Promise<void> {
-  const address = location.hash.slice(1);
+  const state = openReaderState('run');
   const playground = document.querySelector<HTMLElement>('#playground');
   if (playground) await startPlayground(playground);
   await startChallenge();
-  const linksToBrokenRun = await startBrokenRuns(address);
+  const linksToBrokenRun = await startBrokenRuns(state);
   openDroppedFiles();
   addReturnAnchors();
 
   if (!linksToBrokenRun) {
-    await startFigures(address);
+    await startFigures(state);
   } else if (!isEmbedded()) {
     // The broken run has used the address, so the other figures start without one. A page that is
     // embedded in another site shows only the linked run, and needs no other figures.
-    await startFigures('');
+    await startFigures({ ...state, link: '' });
   }
 
   if (!document.querySelector('.full-size')) showWholePage();
@@ -102,9 +109,3 @@ function reportLoadFailure(error: unknown): void {
 }
 
 startPage().catch(reportLoadFailure);
-
-// The address is read at startup, so a link to a run on the open page needs a reload. Unlike
-// `hashchange`, this event also fires for a link that equals the address.
-addEventListener('popstate', () => {
-  if (/^#(run|moves|chapter)=/.test(location.hash)) location.reload();
-});

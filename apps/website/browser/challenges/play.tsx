@@ -13,6 +13,7 @@ import { listChallengeHints } from '../../../../lib/chapter/game/hints.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 import { AttemptCaption } from './caption.tsx';
+import { formatGameAddress } from './game-state.ts';
 import { ChallengeLesson, ChallengeTask } from './panel.tsx';
 import { talkStepMs } from './playback.tsx';
 import type { ChallengeProps } from './screen.tsx';
@@ -23,8 +24,12 @@ interface Props extends ChallengeProps {
   readonly moveNames: readonly string[];
   readonly attempt: Attempt;
   readonly setMoveNames: (moveNames: readonly string[]) => void;
+  readonly undo: () => void;
+  readonly canUndo: boolean;
+  /** False if the moves come from a link, so that a win is its sender's. */
+  readonly isOwn: boolean;
   /** Switches to a replay. A `walk` is a solution that a lecturer steps through with keys. */
-  readonly watch: (what: 'solution' | 'walk' | 'real rules') => void;
+  readonly watch: (what: 'solution' | 'walk' | 'real-rules') => void;
   /** The very first challenge points at what to click. */
   readonly isFirst: boolean;
   /** True if the moves come from a link of which some were not possible. */
@@ -39,7 +44,7 @@ interface Props extends ChallengeProps {
 const skipAnimation = Infinity;
 
 export function PlayerAttempt(props: Props) {
-  const { chapter, challenge, moveNames, attempt, watch, isFirst, presentation } = props;
+  const { chapter, challenge, moveNames, attempt, watch, isFirst, isOwn, presentation } = props;
   const { worlds, wonAt, lost } = attempt;
   const challengeProps = { chapter, challenge, presentation };
   const lastStep = wonAt ?? attempt.trace.steps.length;
@@ -77,16 +82,22 @@ export function PlayerAttempt(props: Props) {
     [showsWin],
   );
 
-  const changeMoves = (newMoveNames: readonly string[], animateFromStep = skipAnimation) => {
-    props.setMoveNames(newMoveNames);
+  const showChange = (animateFromStep = skipAnimation) => {
     setAnimatedStep(animateFromStep);
     setChangeCount(changeCount + 1);
+  };
+  const changeMoves = (newMoveNames: readonly string[], animateFromStep?: number) => {
+    props.setMoveNames(newMoveNames);
+    showChange(animateFromStep);
   };
   const makeMove = (name: string) => {
     if (hasWon) return;
     changeMoves([...moveNames, name], prefersReducedMotion() ? skipAnimation : lastStep + 1);
   };
-  const undo = () => changeMoves(moveNames.slice(0, -1));
+  const undo = () => {
+    props.undo();
+    showChange();
+  };
 
   // On a lecturer's remote control, Back undoes a move, and Forward steps through the solution.
   useClicker(presentation.isPresenting, (direction) => {
@@ -125,7 +136,7 @@ export function PlayerAttempt(props: Props) {
           <b>{moveNames.length}</b> {moveNames.length === 1 ? 'move' : 'moves'}{' '}
           <span class="quiet">· par {par}</span>
         </span>
-        <button type="button" aria-disabled={moveNames.length === 0} onClick={undo}>
+        <button type="button" aria-disabled={!props.canUndo} onClick={undo}>
           Undo
         </button>
         <button
@@ -153,7 +164,9 @@ export function PlayerAttempt(props: Props) {
       attempt={attempt}
       moveNames={moveNames}
       step={step}
+      address={formatGameAddress(moveNames)}
       isWon={showsWin}
+      isOwnWin={showsWin && isOwn}
       isLost={lost !== undefined}
       task={!showsWin && <ChallengeTask {...challengeProps} showsFlaw={!isFirst} />}
       caption={<PlayerCaption {...props} step={step} world={world} />}
@@ -166,12 +179,12 @@ export function PlayerAttempt(props: Props) {
     >
       {showsWin ? (
         <>
-          <h2 class="right">{describeWin(moveNames.length, par)}</h2>
+          <h2 class="right">{describeWin(moveNames.length, par, isOwn)}</h2>
           <p class="choices" ref={linksAfterWin}>
             {props.children}
             {findChallengeFlaw(challenge) && (
-              <button type="button" onClick={() => watch('real rules')}>
-                Watch your moves fail against the real rules
+              <button type="button" onClick={() => watch('real-rules')}>
+                Watch {isOwn ? 'your' : 'these'} moves fail against the real rules
               </button>
             )}
           </p>
@@ -246,7 +259,8 @@ function suggestTarget(moves: readonly Move[]): Move['on'] {
   return move?.on;
 }
 
-function describeWin(moveCount: number, par: number): string {
+function describeWin(moveCount: number, par: number, isOwn: boolean): string {
+  if (!isOwn) return 'The moves in this link win. Start over to try it yourself.';
   if (moveCount > par) return `You won. It can be done in ${par} moves.`;
   return moveCount < par ? '★ You beat par!' : '★ You won at par.';
 }

@@ -2,7 +2,7 @@
 // leave. An attempt is a run of the simulator: some setup steps, which are not shown, and then a
 // list of moves, each of which takes one or more steps.
 
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import type { StepDirection } from '../lecture/presentation.ts';
 import { useClicker } from '../lecture/presentation.ts';
@@ -16,6 +16,8 @@ const moveEndMs = 2200;
 interface Options {
   readonly leave: () => void;
   readonly isPresenting: boolean;
+  /** Is told each step that is shown. */
+  readonly onStep: (step: number) => void;
   /** Playback pauses by itself at this step. With reduced motion, it opens there, paused. */
   readonly pauseAtStep?: number | undefined;
   /** Playback opens at this step, paused. */
@@ -24,7 +26,7 @@ interface Options {
 
 export function usePlayback(
   attempt: Attempt,
-  { leave, isPresenting, pauseAtStep, startPausedAtStep }: Options,
+  { leave, isPresenting, onStep, pauseAtStep, startPausedAtStep }: Options,
 ) {
   const firstStep = attempt.setupStepCount;
   // A win cuts the run short, even in the middle of a move.
@@ -37,12 +39,17 @@ export function usePlayback(
   const avoidsMotion = prefersReducedMotion();
   const startsPaused = avoidsMotion || startPausedAtStep !== undefined;
   const defaultStartStep = avoidsMotion ? firstPause : firstStep;
-  const initialStep = startPausedAtStep ?? defaultStartStep;
+  // A link may name any step.
+  const initialStep = Math.max(
+    firstStep,
+    Math.min(lastStep, startPausedAtStep ?? defaultStartStep),
+  );
   const [step, setStep] = useState(initialStep);
   const [wantsPlay, setWantsPlay] = useState(!startsPaused);
   const isPlaying = wantsPlay && step < lastStep;
   const playButton = useRef<HTMLButtonElement>(null);
 
+  useLayoutEffect(() => onStep(step), [step]);
   useEffect(() => playButton.current?.focus({ preventScroll: true }), []);
   useEffect(() => {
     if (!isPlaying) return undefined;

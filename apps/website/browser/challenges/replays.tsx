@@ -13,6 +13,7 @@ import {
 } from '../../../../lib/chapter/game/prevention.ts';
 import { describeActBriefly } from '../../../../lib/trace/format-values.ts';
 import { AttemptCaption } from './caption.tsx';
+import { formatGameAddress } from './game-state.ts';
 import { ChallengeLesson, ChallengeTask } from './panel.tsx';
 import { usePlayback } from './playback.tsx';
 import type { ChallengeProps } from './screen.tsx';
@@ -21,6 +22,9 @@ import { TalkControls } from './talk.tsx';
 
 interface Props extends ChallengeProps {
   readonly leave: () => void;
+  /** The replay opens at this step, paused. */
+  readonly openingStep: number | undefined;
+  readonly onStep: (step: number) => void;
 }
 
 interface SolutionProps extends Props {
@@ -35,6 +39,8 @@ const scrollOnOpening = 1;
 
 export function SolutionReplay({
   leave,
+  openingStep,
+  onStep,
   pauseAfterMove,
   takeOver,
   ...challengeProps
@@ -47,7 +53,8 @@ export function SolutionReplay({
   const { step, isOver, isPlaying, pause, controls } = usePlayback(attempt, {
     leave,
     isPresenting,
-    startPausedAtStep: pauseAfterMove === undefined ? undefined : moveEnds[pauseAfterMove - 1],
+    onStep,
+    startPausedAtStep: pauseAfterMove === undefined ? openingStep : moveEnds[pauseAfterMove - 1],
   });
   const finishedMoveCount = moveEnds.filter((end) => end <= step).length;
   const moveNames = challenge.solution.slice(0, finishedMoveCount);
@@ -81,6 +88,7 @@ export function SolutionReplay({
   return (
     <ChallengeScreen
       {...{ ...challengeProps, attempt, moveNames, step, caption, possibleMoves, makeMove, pause }}
+      address={formatGameAddress([], { of: 'solution', step })}
       controls={
         <>
           {isPresenting && world && (
@@ -116,11 +124,21 @@ export function SolutionReplay({
 
 interface RealRulesProps extends Props {
   readonly moveNames: readonly string[];
+  /** False if the moves come from a link. */
+  readonly isOwn: boolean;
   /** The links to follow after a win. */
   readonly children: ComponentChildren;
 }
 
-export function RealRulesReplay({ moveNames, leave, children, ...challengeProps }: RealRulesProps) {
+export function RealRulesReplay({
+  moveNames,
+  isOwn,
+  leave,
+  openingStep,
+  onStep,
+  children,
+  ...challengeProps
+}: RealRulesProps) {
   const { chapter, challenge } = challengeProps;
   const realRules = true;
   const attempt = useMemo(() => playAttempt(chapter, challenge, moveNames, realRules), []);
@@ -130,7 +148,9 @@ export function RealRulesReplay({ moveNames, leave, children, ...challengeProps 
   const { step, isOver, pause, controls } = usePlayback(attempt, {
     leave,
     isPresenting,
+    onStep,
     pauseAtStep: prevention?.step,
+    startPausedAtStep: openingStep,
   });
 
   const shownPrevention = prevention?.step === step ? prevention : undefined;
@@ -164,10 +184,11 @@ export function RealRulesReplay({ moveNames, leave, children, ...challengeProps 
   return (
     <ChallengeScreen
       {...{ ...challengeProps, attempt, moveNames, step, caption, notice, controls, pause }}
+      address={formatGameAddress(moveNames, { of: 'real-rules', step })}
       marks={shownPrevention?.marks}
       scrollTrigger={scrollOnOpening}
     >
-      <h2>Your moves under the real rules</h2>
+      <h2>{isOwn ? 'Your' : 'These'} moves under the real rules</h2>
       <ChallengeLesson {...challengeProps} />
       <p class="choices">{children}</p>
     </ChallengeScreen>

@@ -22,7 +22,6 @@ import { LectureTools } from '../lecture/tools.tsx';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { buildChallengeSetting, computePlayerFeatures } from './setting.ts';
 import { ChallengeGoals } from './panel.tsx';
-import { formatMovesAddress } from './saved-moves.ts';
 
 export interface ChallengeProps {
   readonly chapter: Chapter;
@@ -33,9 +32,13 @@ export interface ChallengeProps {
 interface Props extends ChallengeProps {
   readonly attempt: Attempt;
   readonly step: number;
-  /** The moves that a shared link to this step should contain. */
+  /** The moves so far, whose number names a downloaded picture. */
   readonly moveNames: readonly string[];
+  /** The part after `#` of a link to what is shown. */
+  readonly address: string;
   readonly isWon?: boolean;
+  /** True if the win is the reader's, and not that of a link's sender. */
+  readonly isOwnWin?: boolean;
   readonly isLost?: boolean;
   /** This is shown between the title and the goals. */
   readonly task?: ComponentChildren;
@@ -114,8 +117,7 @@ export function ChallengeScreen(props: Props) {
           <LectureTools
             {...{ presentation, title, scene }}
             name={`${challenge.name}.move-${moveNames.length}`}
-            hash={() => formatMovesAddress(moveNames)}
-            keepsAddress
+            hash={() => props.address}
             pause={props.pause}
           />
         </header>
@@ -140,7 +142,7 @@ export function ChallengeScreen(props: Props) {
             {shownEvidence && (
               <p class="note news">
                 <span>
-                  {isWon && <b class="right">You did it. </b>}
+                  {props.isOwnWin && <b class="right">You did it. </b>}
                   <b>{shownEvidence.says}</b>
                 </span>
               </p>

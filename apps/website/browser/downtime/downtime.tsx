@@ -4,8 +4,14 @@
 // runs the simulation, and range.tsx, which is the slider.
 
 import { render } from 'preact';
+import { openReaderState } from '../platform/reader-state.ts';
 import { replaceStillPicture } from '../platform/still-picture.ts';
 import { DowntimeExperiment } from './experiment.tsx';
 
 const stillPicture = document.querySelector('main p:has(> img[src$="/downtime.chart.svg"])');
-if (stillPicture) render(<DowntimeExperiment />, replaceStillPicture(stillPicture));
+if (stillPicture) {
+  render(
+    <DowntimeExperiment state={openReaderState('downtime')} />,
+    replaceStillPicture(stillPicture),
+  );
+}

@@ -15,6 +15,8 @@ import {
   sayResult,
 } from '../../../../chapters/experiment/result.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { useSavedState } from '../platform/reader-state.ts';
 import { RangeSlider } from './range.tsx';
 import type { DowntimeMeasurement, DowntimeRequest } from './worker.ts';
 
@@ -55,8 +57,13 @@ function useMeasurement(
   return measurement;
 }
 
-export function DowntimeExperiment() {
-  const [timeout, setTimeoutRange] = useState<Range>(littleRandomness);
+export function DowntimeExperiment({ state }: { readonly state: ReaderState }) {
+  const [timeout, setTimeoutRange] = useState<Range>(() => {
+    const [lowMs, highMs] = state.read('timeout').map(Number);
+    return lowMs && highMs ? { lowMs, highMs } : littleRandomness;
+  });
+  useSavedState(state, 'timeout', [timeout.lowMs, timeout.highMs].map(String));
+
   const [isNearViewport, setNearViewport] = useState(false);
   const [widthPx, setWidthPx] = useState(0);
   const chart = useRef<HTMLDivElement>(null);

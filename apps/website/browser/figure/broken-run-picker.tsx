@@ -7,9 +7,11 @@ import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { describeMissingPart } from '../../../../lib/search/missing-part.ts';
 import { countPrologueSteps } from '../../../../lib/trace/trace.ts';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { useSavedState } from '../platform/reader-state.ts';
 import { openRunLink } from '../run/address.ts';
 import { buildBrokenRun } from '../run/broken-run.ts';
-import { isFindingLinked } from '../run/finding.ts';
+import { formatBrokenRunName, isFindingLinked } from '../run/finding.ts';
 import { playLiveRun } from '../run/live-run.ts';
 import { withRubric } from '../run/rubrics.ts';
 import { LiveFigure } from './live.tsx';
@@ -18,14 +20,23 @@ export interface BrokenRunPickerProps {
   readonly chapter: Chapter;
   /** The findings about one rule. */
   readonly findings: readonly MissingPartResult[];
-  /** The part of the page's address after `#`. */
-  readonly address: string;
+  readonly state: ReaderState;
+  /** The name under which `state` keeps the chosen finding. */
+  readonly name: string;
 }
 
-export function BrokenRunPicker({ chapter, findings, address }: BrokenRunPickerProps) {
-  const linkedPosition = findings.findIndex((each) => isFindingLinked(each, address));
-  const [selected, setSelected] = useState(linkedPosition < 0 ? 0 : linkedPosition);
+export function BrokenRunPicker({ chapter, findings, state, name }: BrokenRunPickerProps) {
+  const address = state.link;
+  const [selected, setSelected] = useState(() => {
+    const [runName = new URLSearchParams(address).get('run')] = state.read(name);
+    return Math.max(
+      0,
+      findings.findIndex((each) => formatBrokenRunName(each) === runName),
+    );
+  });
   const finding = findings[selected];
+  useSavedState(state, name, finding ? [formatBrokenRunName(finding)] : []);
+
   const live = useMemo(() => finding && buildBrokenRun(withRubric(chapter), finding), [finding]);
   const hasLink = finding !== undefined && isFindingLinked(finding, address);
   const linkProps = useMemo(() => live && hasLink && openRunLink(address, live.chapter), [live]);
@@ -48,6 +59,7 @@ export function BrokenRunPicker({ chapter, findings, address }: BrokenRunPickerP
         <LiveFigure
           key={selected}
           original={{ live, step: countPrologueSteps(playLiveRun(live).trace) }}
+          keptIn={{ state, name: `${name}:${live.scenario.name}` }}
           {...linkProps}
         />
       )}

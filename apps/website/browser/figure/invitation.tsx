@@ -2,7 +2,7 @@
 // which says what to try next or what has come of it (see prompt.ts). If the lesson is about a
 // rule, the panel also has a switch that replays the run without that rule.
 
-import { useRef } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { Figure } from './marker.ts';
 import type { FigurePlayer } from './player.ts';
 import { positionAfterFlip } from './position.ts';
@@ -28,7 +28,16 @@ export function InvitationPanel({ player, figure, focusNext }: Props) {
   const isOff = isSwitchedOff(figure, player.live);
 
   // The progress depends on what the reader has seen before, so each render builds on the last.
-  const progress = useRef<ReaderProgress>('watching');
+  // After a reload, the positions that Undo leads back to tell what they have seen.
+  const openingProgress = useMemo(
+    () =>
+      player.undoStack.reduce<ReaderProgress>(
+        (before, each) => computeReaderProgress(figure, each, before),
+        'watching',
+      ),
+    [],
+  );
+  const progress = useRef(openingProgress);
   const promptElement = useRef<HTMLElement>(null);
   progress.current = computeReaderProgress(figure, player, progress.current);
   const { kind, says } = choosePrompt(figure, player, progress.current);

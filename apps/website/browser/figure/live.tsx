@@ -5,6 +5,7 @@
 //
 // - marker.ts defines the data of a figure, and start.tsx puts the figures into a page.
 // - position.ts computes where each control leads, and player.ts keeps that position as state.
+// - saved-position.ts writes it as an address, for a link and for a reload.
 // - experiment.ts and rule-switch.ts follow the two things that a lesson invites a reader to try.
 // - prompt.ts, invitation.tsx, caption.tsx, and controls.tsx are the text and the buttons.
 
@@ -16,7 +17,7 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../../lib/chapter/assignment.ts';
 import type { Figure } from './marker.ts';
 import type { RunPosition } from '../run/address.ts';
-import { formatRunAddress, describeChangesSinceLink, hasAddress } from '../run/address.ts';
+import { describeChangesSinceLink, hasAddress } from '../run/address.ts';
 import { DetailsPanel } from '../panels/details.tsx';
 import { FigureCaption } from './caption.tsx';
 import { FigureControls } from './controls.tsx';
@@ -26,6 +27,12 @@ import { useFigurePlayer } from './player.ts';
 import { findTakeoverPosition } from './position.ts';
 import { useFitInViewport } from './fit-in-viewport.ts';
 import { isSwitchedOff } from './rule-switch.ts';
+import {
+  formatFigureAddress,
+  formatSavedPositions,
+  parseSavedPositions,
+  withLinkedQuestion,
+} from './saved-position.ts';
 import { useRealClusterWatch } from './watch-real-cluster.ts';
 import { useClicker, usePresentationMode } from '../lecture/presentation.ts';
 import { LectureTools } from '../lecture/tools.tsx';
@@ -36,6 +43,8 @@ import { isAboutNodes } from '../panels/question.tsx';
 import { openRecording } from '../recording/open.ts';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { alertError, loadOnDemand } from '../platform/on-demand.tsx';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { useSavedState } from '../platform/reader-state.ts';
 import { siteUrl } from '../platform/site-url.ts';
 
 interface Props extends Figure {
@@ -45,18 +54,22 @@ interface Props extends Figure {
   readonly warning?: string | undefined;
   /** True in the lesson of another chapter, where a link has to name the figure's chapter. */
   readonly isBorrowed?: boolean;
+  /** Keeps the reader's position under `name`, which no other figure of the page has. */
+  readonly keptIn?: { readonly state: ReaderState; readonly name: string };
 }
 
-export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
+export function LiveFigure({ shared, warning, isBorrowed, keptIn, ...figure }: Props) {
   const { original, marker } = figure;
-  const player = useFigurePlayer(figure, shared ?? original);
+  const player = useKeptPlayer(figure, shared, keptIn);
   const watching = useRealClusterWatch(player, alertError);
   const presentation = usePresentationMode();
   const { isFullSize } = presentation;
 
   // The figure's switch shows its own state. Any other missing rule must be pointed out.
   const lacksOtherRules = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(figure, run);
-  const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOtherRules(shared.live));
+  const [wantsDetails, setDetails] = useState(
+    () => player.live !== original.live && lacksOtherRules(player.live),
+  );
   const hasDetails = wantsDetails && !isFullSize;
   // A lesson skips the steps that set a run up, so their numbers would only puzzle its reader.
   // Only a figure in a lesson has a `marker`.
@@ -164,7 +177,11 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
           {...{ presentation, scene, pause }}
           title={scenario.title}
           name={`${scenario.name}.step-${step}`}
-          hash={hasAddress(live) ? () => formatRunAddress({ live, step }, isBorrowed) : undefined}
+          hash={
+            hasAddress(live)
+              ? () => formatFigureAddress({ ...player.position, step }, isBorrowed)
+              : undefined
+          }
         />
         {warning && (
           <p class="warning" role="alert">
@@ -211,6 +228,29 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
       )}
     </article>
   );
+}
+
+/** The figure opens where the reader has left it, or else where their link leads. */
+function useKeptPlayer(
+  figure: Figure,
+  shared: Props['shared'],
+  keptIn: Props['keptIn'],
+): FigurePlayer {
+  const { state, name = '' } = keptIn ?? {};
+  const openingPositions = useMemo(() => {
+    // An old link may lead to a run of another chapter.
+    const runChapters = [figure.original, shared ?? figure.original].map(
+      ({ live }) => live.chapter,
+    );
+    const saved = parseSavedPositions(state?.read(name) ?? [], runChapters);
+    if (saved.length > 0) return saved;
+    return [shared ? withLinkedQuestion(shared, state?.link ?? '') : figure.original];
+  }, []);
+  const player = useFigurePlayer(figure, openingPositions);
+
+  const { undoStack, position } = player;
+  useSavedState(state, name, formatSavedPositions([...undoStack, position]));
+  return player;
 }
 
 /**

@@ -38,9 +38,10 @@ interface PlayerPosition extends FigurePosition {
 
 export type FigurePlayer = ReturnType<typeof useFigurePlayer>;
 
-export function useFigurePlayer(figure: Figure, start: RunPosition) {
-  const [position, show] = useState<PlayerPosition>(start);
-  const [undoStack, setUndoStack] = useState<readonly RunPosition[]>([]);
+/** The last of `positions` is shown first, and Undo leads to those before it. */
+export function useFigurePlayer(figure: Figure, positions: readonly FigurePosition[]) {
+  const [position, show] = useState<PlayerPosition>(positions.at(-1) ?? figure.original);
+  const [undoStack, setUndoStack] = useState<readonly RunPosition[]>(positions.slice(0, -1));
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
 
@@ -150,6 +151,7 @@ export function useFigurePlayer(figure: Figure, start: RunPosition) {
     choices,
     clusterStatus,
     canUndo,
+    undoStack,
     isRecorded: isRecordedRun(figure, live),
     isAtEnd: isOver,
     isPlaying,

@@ -14,6 +14,8 @@ import type { LiveRun } from '../run/live-run.ts';
 import { createLiveRun, playLiveRun } from '../run/live-run.ts';
 import { LiveFigure } from './live.tsx';
 import { loadOnDemand } from '../platform/on-demand.tsx';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { isAtLink } from '../platform/reader-state.ts';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 import { replaceStillPicture } from '../platform/still-picture.ts';
 import { loadChapterScenarios } from '../run/load-scenarios.ts';
@@ -74,8 +76,8 @@ function chooseOpeningStep(live: LiveRun, address: string): number {
   return playLiveRun(live).points[0]?.step ?? 0;
 }
 
-/** `address` is the part of the page's URL after `#`. */
-export async function startFigures(address: string): Promise<void> {
+export async function startFigures(state: ReaderState): Promise<void> {
+  const address = state.link;
   const fields = new URLSearchParams(address);
   const linkedRun = fields.get('run');
   const loading = listPlaceholders().map(([element, path]) => loadFigure(element, path, linkedRun));
@@ -98,7 +100,7 @@ export async function startFigures(address: string): Promise<void> {
     ofChapter.length === 0 ? chapters.find(({ name }) => name === linkedChapter) : undefined;
   const formerChapter = lender ? await loadChapterScenarios(lender, linkedRun) : undefined;
 
-  for (const figure of figures) {
+  for (const [position, figure] of figures.entries()) {
     // A page that is embedded in another site shows only the linked figure.
     if (isEmbedded() && figure !== linked) continue;
 
@@ -111,6 +113,7 @@ export async function startFigures(address: string): Promise<void> {
         original={{ live, step }}
         {...(figure === linked && openRunLink(address, formerChapter ?? chapter))}
         {...{ marker, invitation }}
+        keptIn={{ state, name: `${position}:${scenario.name}` }}
         isBorrowed={pageChapter !== undefined && pageChapter !== chapter.name}
       />,
       box,
@@ -120,7 +123,7 @@ export async function startFigures(address: string): Promise<void> {
     // something further down in the page.
     if (location.hash === '') {
       await new Promise((resolve) => setTimeout(resolve));
-    } else if (figure === linked && linkedRun !== null && !isEmbedded()) {
+    } else if (figure === linked && linkedRun !== null && isAtLink('run') && !isEmbedded()) {
       requestAnimationFrame(() => scrollToAndAnchor(box));
     }
   }

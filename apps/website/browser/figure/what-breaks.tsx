@@ -8,6 +8,8 @@ import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { hasBrokenRun, isFindingLinked } from '../run/finding.ts';
 import { isEmbedded } from '../lecture/embed.ts';
 import { LoadFailureNotice } from '../platform/on-demand.tsx';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { isAtLink } from '../platform/reader-state.ts';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 import type { BrokenRunPickerProps } from './broken-run-picker.tsx';
 
@@ -16,27 +18,34 @@ const loadPicker = () => import('./broken-run-picker.tsx').catch(() => undefined
 
 /**
  * In a lesson, makes the links to "What breaks without it" open the run in place. On that page
- * itself, gives each rule a button. Returns true if the address leads to a run, which is then open.
+ * itself, gives each rule a button. Returns true if the reader's link leads to one of the runs.
  */
 export async function startWhatBreaks(
   chapter: Chapter,
   allFindings: readonly MissingPartResult[],
-  address: string,
+  state: ReaderState,
 ): Promise<boolean> {
-  let openingLink: Promise<void> | undefined;
-  for (const { opener, rule, section } of listOpeners()) {
+  let hasLinkedRun = false;
+  const opening: Promise<void>[] = [];
+  for (const [position, { opener, rule, section }] of [...listOpeners()].entries()) {
     const findings = allFindings.filter((each) => each.rule === rule && hasBrokenRun(each));
     if (findings.length === 0) continue;
 
-    const toggle = attachRun(opener, section, { chapter, findings, address });
-    if (!openingLink && findings.some((each) => isFindingLinked(each, address))) {
-      section.closest('details')?.setAttribute('open', '');
-      openingLink = toggle();
-    }
+    const name = `${position}:without:${rule}`;
+    const open = attachRun(opener, section, { chapter, findings, state, name });
+    const isLinked: boolean =
+      !hasLinkedRun && findings.some((each) => isFindingLinked(each, state.link));
+    hasLinkedRun ||= isLinked;
+
+    const [savedVisibility] = state.read(`${name}:visibility`);
+    const isOpen = savedVisibility === undefined ? isLinked : savedVisibility === 'open';
+    if (!isOpen) continue;
+    section.closest('details')?.setAttribute('open', '');
+    opening.push(open({ scrolls: isLinked && isAtLink('run') }));
   }
 
-  await openingLink;
-  return openingLink !== undefined;
+  await Promise.all(opening);
+  return hasLinkedRun;
 }
 
 /** Yields a link or a new button for each rule, with the `section` below which its run opens. */
@@ -54,12 +63,12 @@ function* listOpeners(): Generator<{ opener: HTMLElement; rule: string; section:
   }
 }
 
-/** Makes a click on `opener` show or hide the run. Returns a function that does the same. */
+/** Makes a click on `opener` show or hide the run. Returns a function that shows it. */
 function attachRun(
   opener: HTMLElement,
   section: Element,
   props: BrokenRunPickerProps,
-): () => Promise<void> {
+): (options: { scrolls: boolean }) => Promise<void> {
   // A link is already in the page, but a new button from `listOpeners` is not.
   if (!opener.isConnected) section.after(opener);
 
@@ -72,9 +81,8 @@ function attachRun(
   const box = document.createElement('div');
   render(<p role="status">Loading the run…</p>, box);
 
-  const toggle = async () => {
-    opener.ariaExpanded = String(!box.isConnected);
-    if (box.isConnected) return box.remove();
+  const open = async ({ scrolls }: { scrolls: boolean }) => {
+    opener.ariaExpanded = 'true';
 
     // The run opens below the section that contains a link, or right below a button.
     const elementAbove = section.contains(opener) ? section : opener;
@@ -83,7 +91,7 @@ function attachRun(
     render(picker ? <picker.BrokenRunPicker {...props} /> : <LoadFailureNotice />, box);
 
     // The reader may have closed the run again while it was loading.
-    if (box.isConnected && !isEmbedded()) {
+    if (scrolls && box.isConnected && !isEmbedded()) {
       requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
     }
   };
@@ -91,7 +99,13 @@ function attachRun(
   opener.ariaExpanded = 'false';
   opener.addEventListener('click', (event) => {
     event.preventDefault();
-    void toggle();
+    const { state, name } = props;
+    state.save(`${name}:visibility`, [box.isConnected ? 'closed' : 'open']);
+    state.showAddress('');
+    if (!box.isConnected) return void open({ scrolls: true });
+
+    opener.ariaExpanded = 'false';
+    box.remove();
   });
-  return toggle;
+  return open;
 }

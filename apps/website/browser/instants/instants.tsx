@@ -4,6 +4,8 @@
 // script replaces the still picture. Read histories.ts next, and then drawing.ts.
 
 import { render } from 'preact';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { openReaderState, useSavedState } from '../platform/reader-state.ts';
 import { replaceStillPicture } from '../platform/still-picture.ts';
 import { useState } from 'preact/hooks';
 import { barY, drawExampleHistory, computeHistoryHeight, historyStyle } from './drawing.ts';
@@ -24,9 +26,25 @@ function withInstantInMiddle(operation: PlacedOperation): PlacedOperation {
   return { ...operation, instant: invoked + strides * instantStride };
 }
 
-function Puzzle({ title, operations: bestPlacement, conclusion }: ExampleHistory) {
-  const [operations, setOperations] = useState(bestPlacement.map(withInstantInMiddle));
-  const [hasReachedBarEnd, setHasReachedBarEnd] = useState(false);
+function Puzzle({
+  title,
+  operations: bestPlacement,
+  conclusion,
+  state,
+}: ExampleHistory & { readonly state: ReaderState }) {
+  // A puzzle is saved as whether a dot has reached the end of its bar, followed by the instants.
+  const [operations, setOperations] = useState(() => {
+    const instants = state.read(title).slice(1).map(Number);
+    return bestPlacement
+      .map(withInstantInMiddle)
+      .map((each, row) => ({ ...each, instant: instants[row] ?? each.instant }));
+  });
+  const [hasReachedBarEnd, setHasReachedBarEnd] = useState(() => state.read(title)[0] === 'true');
+  useSavedState(
+    state,
+    title,
+    [hasReachedBarEnd, ...operations.map(({ instant }) => instant)].map(String),
+  );
 
   // A puzzle without a solution ends once the reader has dragged a dot as far as it can go.
   const isSolvable = explainsAllResults(bestPlacement);
@@ -83,11 +101,12 @@ function Puzzle({ title, operations: bestPlacement, conclusion }: ExampleHistory
 
 const stillPicture = document.querySelector('main p:has(> img[src$="/linearizability.chart.svg"])');
 if (stillPicture) {
+  const state = openReaderState('instants');
   render(
     <div class="instants">
       <style>{historyStyle}</style>
       {exampleHistories.map((history) => (
-        <Puzzle key={history.title} {...history} />
+        <Puzzle key={history.title} {...history} state={state} />
       ))}
     </div>,
     replaceStillPicture(stillPicture),

@@ -15,8 +15,6 @@ export interface ShareMenuProps {
   readonly name: string;
   /** Returns the link's part after `#`. Undefined for a run that exists only in this browser. */
   readonly hash: (() => string) | undefined;
-  /** A copied link becomes the page's address, unless the page keeps the reader's work there. */
-  readonly keepsAddress?: boolean;
   /** Called when the menu opens, so that the reader shares the moment that they see. */
   readonly pause?: (() => void) | undefined;
 }
@@ -61,10 +59,6 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
       setUncopiedText(text);
     }
   };
-  const copyLink = (link: string) => {
-    if (!props.keepsAddress) history.replaceState(null, '', link);
-    return copy(link, 'Link copied');
-  };
 
   useLayoutEffect(() => {
     // A click or a focus elsewhere dismisses the menu, or the confirmation.
@@ -99,7 +93,7 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
       {isOpen && (
         <div class="ways" role="group" aria-label="Ways to share">
           {hash && (
-            <button type="button" onClick={() => void copyLink(buildPageLink(hash()))}>
+            <button type="button" onClick={() => void copy(buildPageLink(hash()), 'Link copied')}>
               Copy a link to this moment
             </button>
           )}

@@ -4,8 +4,7 @@
 // entries, and `-` is an empty log. `#logs=3_3.4&names=S1.S2&first=10&nodes=2` also names the
 // nodes, and says that the first entry shown has index 10.
 
-import { useLayoutEffect, useState } from 'preact/hooks';
-import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
+import { useState } from 'preact/hooks';
 import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
 import { hasOwnNames, listShownLogs } from '../../../../lib/log-puzzles/grid.ts';
 import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
@@ -47,41 +46,12 @@ export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
   }
 }
 
-/** Calls `open`, and scrolls to the target, whenever the part after `#` has this field. */
-export function useAddressField(
-  field: string,
-  scrollTarget: Element,
-  open: (fields: URLSearchParams) => void,
-): void {
-  useLayoutEffect(() => {
-    const followAddress = () => {
-      const fields = new URLSearchParams(location.hash.slice(1));
-      if (!fields.has(field)) return;
-      open(fields);
-      requestAnimationFrame(() => scrollToAndAnchor(scrollTarget));
-    };
-    followAddress();
-    addEventListener('hashchange', followAddress);
-    return () => removeEventListener('hashchange', followAddress);
-  }, []);
-}
-
-/**
- * Call this when a panel no longer shows what a link has opened. Otherwise, a reload would return
- * to the link, and opening the link again would fire no `hashchange`.
- */
-export function forgetAddressField(field: string): void {
-  const fields = new URLSearchParams(location.hash.slice(1));
-  if (fields.has(field)) history.replaceState(null, '', location.pathname + location.search);
-}
-
 /** `address` is the part after `#`. */
 export function CopyLinkButton({ address }: { readonly address: string }) {
   // The message about a copy is shown only as long as the address stays the same.
   const [lastCopy, setLastCopy] = useState<{ address: string; message: string }>();
   const copy = async () => {
     try {
-      history.replaceState(null, '', buildPageLink(address));
       await navigator.clipboard.writeText(buildPageLink(address));
       setLastCopy({ address, message: '✓ Link copied' });
     } catch {

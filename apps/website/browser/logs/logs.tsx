@@ -9,11 +9,30 @@
 // - solution.ts and worker.ts: computing the answers in the background.
 
 import { render } from 'preact';
+import type { ComponentChild } from 'preact';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { isAtLink, openReaderState } from '../platform/reader-state.ts';
+import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 import { CustomLogsPanel } from './custom-logs.tsx';
 import { PracticePanel } from './practice.tsx';
 
-const logsContainer = document.querySelector<HTMLElement>('[data-logs]');
-const practiceContainer = document.querySelector<HTMLElement>('[data-practice]');
+/** `linkField` is the field by which the panel's links are known. */
+function startPanel(
+  selector: string,
+  linkField: string,
+  renderPanel: (state: ReaderState, container: Element) => ComponentChild,
+): void {
+  const container = document.querySelector(selector);
+  if (!container) return;
 
-if (logsContainer) render(<CustomLogsPanel container={logsContainer} />, logsContainer);
-if (practiceContainer) render(<PracticePanel container={practiceContainer} />, practiceContainer);
+  const show = (state: ReaderState) => {
+    render(renderPanel(state, container), container);
+    if (isAtLink(linkField)) requestAnimationFrame(() => scrollToAndAnchor(container));
+  };
+  show(openReaderState(linkField, show));
+}
+
+startPanel('[data-logs]', 'logs', (state) => <CustomLogsPanel key={state.id} state={state} />);
+startPanel('[data-practice]', 'problem', (state, container) => (
+  <PracticePanel key={state.id} {...{ state, container }} />
+));

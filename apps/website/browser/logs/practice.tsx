@@ -8,35 +8,42 @@ import { listWrongChoices } from '../../../../lib/log-puzzles/practice.ts';
 import type { AnswerSubject } from '../../../../lib/log-puzzles/answers.ts';
 import { restartAssumption } from '../../../../lib/log-puzzles/answers.ts';
 import { list } from '../../../../lib/trace/format-values.ts';
+import type { ReaderState } from '../platform/reader-state.ts';
+import { useSavedState } from '../platform/reader-state.ts';
 import { parseCountField } from '../run/address.ts';
 import { AnswerExplanation, AnswerSummary } from './answers.tsx';
-import {
-  formatLogsAddress,
-  CopyLinkButton,
-  damagedLogsLinkWarning,
-  forgetAddressField,
-  useAddressField,
-} from './link.tsx';
+import { formatLogsAddress, CopyLinkButton, damagedLogsLinkWarning } from './link.tsx';
 import { useLogsSolution } from './solution.ts';
 import { LogTable } from './table.tsx';
 import type { LogsSolution } from './worker.ts';
 
-function ProblemForm({
-  problem,
-  ...solution
-}: LogsSolution & { readonly problem: PracticeProblem }) {
+interface ProblemFormProps extends LogsSolution {
+  readonly problem: PracticeProblem;
+  readonly state: ReaderState;
+}
+
+function ProblemForm({ problem, state, ...solution }: ProblemFormProps) {
   const { question, choices, isMultiple } = problem;
   const { grid, analysis } = solution;
+  // An answer is saved as 'checked' or 'open', followed by the chosen positions.
+  const savedName = `answer:${problem.seed}`;
   /** The positions in `choices` that the reader has selected. */
-  const [chosen, setChosen] = useState<number[]>([]);
-  const [hasPressedCheck, setHasPressedCheck] = useState(false);
+  const [chosen, setChosen] = useState(() => state.read(savedName).slice(1).map(Number));
+  const [hasPressedCheck, setHasPressedCheck] = useState(
+    () => state.read(savedName)[0] === 'checked',
+  );
+  useSavedState(state, savedName, [hasPressedCheck ? 'checked' : 'open', ...chosen.map(String)]);
+
+  const rightChoices = choices.filter(({ isRight }) => isRight);
+  /** A check explains the first mistake, or the right answer if there is no mistake. */
+  const findSubjectToExplain = () =>
+    (listWrongChoices(problem, chosen)[0] ?? rightChoices[0])?.subject ?? {};
   /** The node or entry whose answer is explained. `{}` stands for the logs as a whole. */
-  const [picked, pick] = useState<AnswerSubject>({});
+  const [picked, pick] = useState<AnswerSubject>(findSubjectToExplain);
 
   const isGraded = hasPressedCheck && chosen.length > 0;
   const mistakes = isGraded ? listWrongChoices(problem, chosen) : [];
   const [firstMistake] = mistakes;
-  const rightChoices = choices.filter(({ isRight }) => isRight);
 
   const choose = (position: number) => {
     // A checkbox keeps the other selections, and a radio button replaces them.
@@ -46,9 +53,7 @@ function ProblemForm({
   };
   const check = () => {
     setHasPressedCheck(true);
-    // Explain the first mistake, or the right answer if there is no mistake.
-    const choiceToExplain = listWrongChoices(problem, chosen)[0] ?? rightChoices[0];
-    pick(choiceToExplain?.subject ?? {});
+    pick(findSubjectToExplain());
   };
   const classOfChoice = (isRight: boolean, position: number) => {
     if (!isGraded) return undefined;
@@ -98,10 +103,7 @@ function ProblemForm({
           <AnswerExplanation {...solution} picked={picked} />
           <p class="log-note">
             Pick a node or an entry to see why, or{' '}
-            <a href={`#${formatLogsAddress(grid)}`} onClick={clearAddress}>
-              edit these logs in the grid
-            </a>
-            .
+            <a href={`#${formatLogsAddress(grid)}`}>edit these logs in the grid</a>.
           </p>
         </>
       )}
@@ -109,18 +111,26 @@ function ProblemForm({
   );
 }
 
-/** Runs before a link is followed, since a link to the current address fires no `hashchange`. */
-const clearAddress = () => history.replaceState(null, '', '#');
+/** Returns the reader's problem, that of their link, or a random one. */
+function openProblemSeed(state: ReaderState): number | undefined {
+  const [text = new URLSearchParams(state.link).get('problem')] = state.read('problem');
+  if (text !== null) return parseCountField(text);
 
-export function PracticePanel({ container }: { readonly container: Element }) {
+  const seed = 1 + Math.floor(Math.random() * 99_999);
+  state.save('problem', [String(seed)]);
+  return seed;
+}
+
+interface Props {
+  readonly state: ReaderState;
+  readonly container: Element;
+}
+
+export function PracticePanel({ state, container }: Props) {
   // The seed is undefined after a damaged link. A hook can't be skipped, so problem 1 is then
   // generated, but not shown.
-  const [seed, setSeed] = useState<number | undefined>(
-    () => 1 + Math.floor(Math.random() * 99_999),
-  );
-  useAddressField('problem', container, (fields) =>
-    setSeed(parseCountField(fields.get('problem'))),
-  );
+  const [seed, setSeed] = useState(() => openProblemSeed(state));
+  useSavedState(state, 'problem', [String(seed)]);
   const { solution, isWorking } = useLogsSolution({ seed: seed ?? 1 });
   const isLinkDamaged = seed === undefined;
   // While the worker is busy, `solution` is still that of the previous problem.
@@ -128,7 +138,6 @@ export function PracticePanel({ container }: { readonly container: Element }) {
 
   const showNextProblem = () => {
     setSeed(isLinkDamaged ? 1 : seed + 1);
-    forgetAddressField('problem');
     const title = container.querySelector('strong');
     title?.focus({ preventScroll: true });
     title?.scrollIntoView({ block: 'nearest' });
@@ -143,7 +152,7 @@ export function PracticePanel({ container }: { readonly container: Element }) {
         <strong tabIndex={-1}>Problem {seed}</strong>
       </p>
       {solution && problem ? (
-        <ProblemForm key={seed} {...solution} problem={problem} />
+        <ProblemForm key={seed} {...solution} {...{ problem, state }} />
       ) : (
         <p class="log-waiting">{isLinkDamaged ? damagedLogsLinkWarning : waitingMessage}</p>
       )}

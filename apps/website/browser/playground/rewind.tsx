@@ -1,5 +1,5 @@
 // The playground's controls for time: a step back, a step forward, a slider over all steps so far,
-// and a menu for sharing the current step. Going to a step pauses the simulation.
+// Undo, and a menu for sharing the current step. Going to a step pauses the simulation.
 
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import { list } from '../../../../lib/trace/format-values.ts';
@@ -11,6 +11,8 @@ import { StepSlider } from '../panels/slider.tsx';
 interface Props extends SimulationPlayer {
   /** Returns the part after `#` of a link to the current step. */
   readonly hash: () => string;
+  /** Brings back a run that the reader has discarded. Undefined if there is none. */
+  readonly undo: (() => void) | undefined;
 }
 
 interface StepButton {
@@ -20,7 +22,7 @@ interface StepButton {
   readonly isDisabled: boolean;
 }
 
-export function RewindControls({ simulation, isRunning, show, hash }: Props) {
+export function RewindControls({ simulation, isRunning, show, hash, undo }: Props) {
   // `steps` is the current step, and `lastStep` the furthest one reached before any rewind. A full
   // simulation has reached its size limit, and stops.
   const { steps, lastStep, latestStepText, isFull, run } = simulation;
@@ -74,6 +76,11 @@ export function RewindControls({ simulation, isRunning, show, hash }: Props) {
           // Without a pause, the end of the slider would move away under the pointer.
           onGrab={pause}
         />
+        {undo && (
+          <button type="button" title="Bring back the run that you discarded" onClick={undo}>
+            Undo
+          </button>
+        )}
         <ShareMenu
           title="The playground"
           name={`playground.step-${steps}`}

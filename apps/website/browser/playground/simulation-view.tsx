@@ -9,8 +9,6 @@ import { renderInlineCode } from '../panels/inline-code.tsx';
 import { SpeedSelect } from '../panels/speed.tsx';
 import type { SimulationSetup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
-import type { Caption } from '../../../../lib/presentation/narrator/caption.ts';
-import { nextCaption } from '../../../../lib/presentation/narrator/caption.ts';
 import { ClusterView } from '../stage/cluster-view.tsx';
 import { buildBeginnerScene, describeForBeginner } from '../stage/beginner-scene.ts';
 import { onEachFrame, prefersReducedMotion } from '../platform/motion.ts';
@@ -24,9 +22,11 @@ export interface SimulationPlayer {
 }
 
 interface Props extends SimulationSetup {
-  /** A run from a link. The view begins with it, paused. */
+  /** A run from a link, or one that the reader returns to. The view shows it paused. */
   readonly shared?: Simulation | undefined;
   readonly controls?: (player: SimulationPlayer) => ComponentChildren;
+  /** Called before a run is started over, or a move replaces the moves after a rewind. */
+  readonly onDiscard?: (simulation: Simulation) => void;
   /** For the front page: a leader is there already, words are plain, and a click crashes a node. */
   readonly isSimple?: boolean;
 }
@@ -37,12 +37,10 @@ const virtualMsPerSecond = 42;
 /** The front page skips this much time, so that its cluster is already at work. */
 const warmUpMs = 590;
 
-export function SimulationView({ shared, controls, isSimple = false, ...setup }: Props) {
+export function SimulationView({ shared, controls, onDiscard, isSimple = false, ...setup }: Props) {
   const startSimulation = () => {
     const fresh = new Simulation({ ...setup, isSimple });
     if (isSimple) fresh.advance(warmUpMs);
-    // The notice is a sentence about the latest event, and the reader has not seen the warm-up.
-    fresh.notice = '';
     return fresh;
   };
 
@@ -63,10 +61,18 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
     holder.simulation = next;
     redraw();
   };
+  const startOver = () => {
+    onDiscard?.(simulation);
+    setSimulation(startSimulation());
+  };
   const show = (next: Simulation) => {
     setPlaying(false);
     setSimulation(next);
   };
+
+  useLayoutEffect(() => {
+    if (shared) setPlaying(false);
+  }, [shared]);
 
   const { violation, moves } = simulation;
   // A simulation stops at a violated property of Raft, and when it reaches its size limit.
@@ -86,10 +92,6 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   const { world } = simulation.scene.moment;
   const scene = isSimple ? buildBeginnerScene(simulation.scene) : simulation.scene;
 
-  // Each caption depends on the previous one, which we keep until the simulation is replaced.
-  const narration = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
-  narration.caption = nextCaption(narration.caption, world, simulation.notice);
-
   // With `progressOf`, messages are drawn as far along as they have traveled.
   const progressOf = isRunning || isSimple ? simulation.wayOf : undefined;
 
@@ -108,6 +110,9 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
         scene={{ ...scene, progressOf }}
         moves={moves}
         make={({ name }) => {
+          if (simulation.readerMoves.some(({ step }) => step >= simulation.steps)) {
+            onDiscard?.(simulation);
+          }
           simulation.make(name);
           redraw();
         }}
@@ -126,7 +131,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
               <b>
                 {isSimple
                   ? describeForBeginner(world, { isPaused: !isPlaying })
-                  : narration.caption.says}
+                  : simulation.caption.says}
               </b>{' '}
               <span class="quiet">{invitation}</span>
             </>
@@ -144,7 +149,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
           )}
           {!isSimple && <SpeedSelect speed={speed} setSpeed={setSpeed} />}
           {!isSimple && (
-            <button type="button" onClick={() => setSimulation(startSimulation())}>
+            <button type="button" onClick={startOver}>
               Start over
             </button>
           )}

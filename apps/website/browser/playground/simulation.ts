@@ -21,6 +21,8 @@ import type { InFlightMessage } from '../../../../lib/cluster/world.ts';
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
 import { firstMoment, nextMoment } from '../../../../lib/presentation/moment/moment.ts';
+import type { Caption } from '../../../../lib/presentation/narrator/caption.ts';
+import { nextCaption } from '../../../../lib/presentation/narrator/caption.ts';
 import { describeStepOutcome } from '../../../../lib/presentation/narrator/outcome.ts';
 import type { NotableEvent } from '../../../../lib/presentation/narrator/events.ts';
 import { findNotableEvent } from '../../../../lib/presentation/narrator/events.ts';
@@ -89,6 +91,12 @@ export interface TimedMove {
 /** The moments of the last `lingerMs`, oldest first. */
 type RecentMoments = readonly [Moment, ...Moment[]];
 
+/** What a replay can't know at a step unless it has computed the moments before it. */
+interface Checkpoint {
+  readonly moments: RecentMoments;
+  readonly caption: Caption;
+}
+
 export class Simulation {
   readonly run: Run;
   /** The number of steps so far. */
@@ -97,6 +105,8 @@ export class Simulation {
   latestStepText = '';
   /** A sentence about the latest fault, repair, or change of a role. */
   notice = '';
+  /** It changes with the steps, and not with the frames, so that a replay has the same caption. */
+  caption: Caption;
   /** The number of writes that the automatic client has sent. */
   writes = 0;
 
@@ -108,8 +118,8 @@ export class Simulation {
   lastStep = 0;
   /** The crashes and elections, each with the step count right after it. */
   events: readonly (NotableEvent & { readonly step: number })[] = [];
-  /** Element n has the recent moments after n × `stepsPerCheckpoint` steps. */
-  private checkpoints: readonly RecentMoments[] = [];
+  /** Element n is the checkpoint after n × `stepsPerCheckpoint` steps. */
+  private checkpoints: readonly Checkpoint[] = [];
 
   private readonly setup: SimulationSetup;
   private recentMoments: RecentMoments;
@@ -139,6 +149,7 @@ export class Simulation {
     this.run.cluster.advanceTo(startMs);
 
     this.recentMoments = [firstMoment(worldOf(this.run.cluster))];
+    this.caption = nextCaption(undefined, this.latestMoment.world, this.notice);
     const hasDisks = false;
     const { majorities = false } = detectMomentFeatures(this.recentMoments[0], hasDisks);
     const { hasClient } = this;
@@ -241,10 +252,19 @@ export class Simulation {
     if (this.isFull) return false;
 
     const isAtNextCheckpoint = this.steps === this.checkpoints.length * stepsPerCheckpoint;
-    if (isAtNextCheckpoint) this.checkpoints = [...this.checkpoints, this.recentMoments];
+    if (isAtNextCheckpoint) {
+      this.checkpoints = [
+        ...this.checkpoints,
+        { moments: this.recentMoments, caption: this.caption },
+      ];
+    }
 
     const recordedMove = this.readerMoves.find(({ step }) => step === this.steps);
-    if (!recordedMove) return this.takeAutomaticStep(untilMs);
+    if (!recordedMove) {
+      const hasStepped = this.takeAutomaticStep(untilMs);
+      if (hasStepped) this.updateCaption();
+      return hasStepped;
+    }
 
     if (recordedMove.timeMs > untilMs) return false;
     this.run.cluster.advanceTo(recordedMove.timeMs);
@@ -272,14 +292,15 @@ export class Simulation {
   /** Replays up to the last checkpoint at or before `step`, if that checkpoint lies ahead. */
   private skipToCheckpointBefore(step: number): void {
     const position = Math.min(Math.floor(step / stepsPerCheckpoint), this.checkpoints.length - 1);
-    const savedMoments = this.checkpoints[position];
+    const checkpoint = this.checkpoints[position];
     const checkpointStep = position * stepsPerCheckpoint;
-    if (!savedMoments || checkpointStep <= this.steps) return;
+    if (!checkpoint || checkpointStep <= this.steps) return;
 
     this.isSkippingMoments = true;
     this.stepUntil(checkpointStep);
     this.isSkippingMoments = false;
-    this.recentMoments = savedMoments;
+    this.recentMoments = checkpoint.moments;
+    this.caption = checkpoint.caption;
   }
 
   private stepUntil(step: number): void {
@@ -377,6 +398,7 @@ export class Simulation {
     for (const act of move.cutsAgain ?? []) this.run.act(act);
     this.notice = move.says ?? noticeOfMainAct;
     if (move.cutsAgain) this.latestStepText = move.says ?? this.latestStepText;
+    this.updateCaption();
     return true;
   }
 
@@ -430,6 +452,11 @@ export class Simulation {
     } else if (before?.role !== after?.role) {
       this.notice = describeStepOutcome(result, before, after);
     }
+  }
+
+  private updateCaption(): void {
+    if (this.isSkippingMoments) return;
+    this.caption = nextCaption(this.caption, this.latestMoment.world, this.notice);
   }
 
   private recordMoment(result: Step): void {

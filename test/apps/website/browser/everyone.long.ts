@@ -10,15 +10,8 @@ import { formatTraceUnchecked } from '../../../../lib/trace/format.ts';
 import { parseRunAddress } from '../../../../apps/website/browser/run/address.ts';
 import { playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
-import {
-  smallPhone,
-  openDetails,
-  pressButton,
-  roleOf,
-  chooseFromShareMenu,
-  tabTo,
-  visit,
-} from './in-browser.ts';
+import { smallPhone, openDetails, pressButton, roleOf, tabTo, visit } from './in-browser.ts';
+import { copyLink } from './lecture/copy-link.ts';
 
 const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
 
@@ -100,11 +93,10 @@ const randomReaderScript = (seed: number) => `(async () => {
   live.querySelector('.share [aria-expanded=true]')?.click();
 })()`;
 
-/** Asserts that the page saves the same run as Node computes from the page's address. */
+/** Asserts that the page saves the same run as Node computes from its link. */
 async function assertReplaysInNode(t: Test, live: Locator, page: Page, lessonChapter: string) {
-  // Copying a link writes the run into the address.
   await openDetails(live);
-  await chooseFromShareMenu(live);
+  const link = await copyLink(live);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     pressButton(live, 'Save this run'),
@@ -112,7 +104,7 @@ async function assertReplaysInNode(t: Test, live: Locator, page: Page, lessonCha
   const savedTrace = readFileSync(await download.path(), 'utf8');
 
   // A lesson may begin with a figure of the chapter before it, which the address names in `from`.
-  const address = new URL(page.url()).hash.slice(1);
+  const address = new URL(link).hash.slice(1);
   const chapterName = new URLSearchParams(address).get('from') ?? lessonChapter;
   const chapter = chapters.find(({ name }) => name === chapterName);
   const position = chapter && parseRunAddress(address, chapter);

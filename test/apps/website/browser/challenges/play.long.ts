@@ -100,7 +100,7 @@ visit(
     t.deepEqual(await findAccessibilityProblems(page), []);
     await pressButton(live, 'Undo');
 
-    // Win, and open the shared address anew. It must show the win.
+    // Win, copy a link, and reload. The page must still show the win.
     for (const move of flawedChallenge.solution) await clickMove(live, move);
     await chooseFromShareMenu(live);
     await page.reload();

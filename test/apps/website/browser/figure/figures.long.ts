@@ -27,6 +27,7 @@ import {
   readShownStep,
   visit,
 } from '../in-browser.ts';
+import { copyLink } from '../lecture/copy-link.ts';
 
 /**
  * In this lesson's first figure, A and B become candidates in the same term. A question asks
@@ -293,10 +294,10 @@ visit(
   async (t, live, page, { browser }) => {
     await goToStep(live, stepWhereALeads);
     await clickMove(live, 'crash A');
-    await chooseFromShareMenu(live);
+    const link = await copyLink(live);
 
     const otherPage = await browser.newPage();
-    await otherPage.goto(page.url());
+    await otherPage.goto(link);
     await otherPage.locator('.node').first().waitFor();
 
     const otherFigure = otherPage.locator('.live').first();
@@ -313,14 +314,14 @@ visit(
     await goToStep(live, stepWhereALeads);
     await clickMove(live, 'crash A');
     await pressButton(live, 'One step forward');
-    await chooseFromShareMenu(live);
+    const link = await copyLink(live);
     const [download] = await Promise.all([
       page.waitForEvent('download'),
       pressButton(live, 'Save this run'),
     ]);
     const file = await download.path();
 
-    const address = new URL(page.url()).hash.slice(1);
+    const address = new URL(link).hash.slice(1);
     const position = parseRunAddress(address, chapterNamed('03-voting'));
     const replayedTrace = position && formatTraceUnchecked(playLiveRun(position.live).trace);
     t.equal(readFileSync(file, 'utf8'), replayedTrace);

@@ -139,7 +139,8 @@ visit(
     // A lesson shows the link that it can't copy.
     await page.goto(address + lesson);
     await chooseFromShareMenu(live);
-    t.equal(await live.getByLabel('Copy this text yourself').inputValue(), page.url());
+    const link = await live.getByLabel('Copy this text yourself').inputValue();
+    t.ok(link.startsWith(`${address}${lesson}#run=`), link);
 
     // The editor for an exercise warns when the student types.
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
@@ -250,7 +251,7 @@ visit(
       // This link has the winning moves. With `?embed=`, more than the hash changes, so the page
       // loads again.
       await page.goto(`${url}?embed=#moves=${encodeURIComponent(solution.join(','))}`);
-      await live.getByText('You did it').or(live.getByText('You won')).first().waitFor();
+      await live.getByText('The moves in this link win').waitFor({ state: 'attached' });
       const faultsAfterWin = await pressAndListFaults(page, replayWithRealRules);
 
       t.deepEqual([...faultsBeforeWin, ...faultsAfterWin], [], name);

@@ -75,13 +75,14 @@ visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => 
   await grid.getByRole('textbox').fill('1 21, 1');
   t.match(await grid.getByRole('alert').innerText(), /log has 21 at index 2/);
 
-  // A link has the pasted logs and the added node. It is also the page's address now.
+  // A link has the pasted logs and the added node.
   await grid.getByRole('textbox').fill(pastedLogs);
   await pressButton(grid, 'Copy a link');
   await grid.getByText('Link copied').waitFor();
   const link = await page.evaluate<string>('navigator.clipboard.readText()');
   t.equal(new URL(link).hash, '#logs=1.2_1_-_-&names=L.A.B.C&first=10&nodes=4');
-  await page.reload();
+  await pressButton(grid, 'Figure 7');
+  await page.goto(link);
   t.equal(await readLogsText(grid), 'index 10 11\nL: 1 2\nA: 1\nB: -\nC: -');
 
   // A link that is cut off gets a warning.

@@ -10,11 +10,11 @@ import {
   pressButton,
   roleOf,
   screens,
-  chooseFromShareMenu,
   smallPhone,
   tabTo,
   visit,
 } from '../in-browser.ts';
+import { copyLink } from '../lecture/copy-link.ts';
 
 /** An address that names a step opens the playground paused. This is the start, with five nodes. */
 const pausedAtStart = 'playground.html#chapter=08-persistence&nodes=5&step=0&time=130&rules=3';
@@ -128,17 +128,16 @@ visit(
     await page.getByLabel('Speed').selectOption('5');
     await clickMove(page, 'cut B C');
 
-    // Sharing also makes the copied address the page's own.
-    await chooseFromShareMenu(page);
+    const link = await copyLink(page.locator('.simulation'));
 
     for (const viewport of screens) {
       const copy = await browser.newPage({ viewport });
-      await copy.goto(page.url());
+      await copy.goto(link);
       await copy.locator('.node').first().waitFor();
 
       t.deepEqual(await describeNodesIn(copy), await describeNodesIn(page));
-      // These are the description of the step, and the rule that is switched off.
-      for (const selector of ['.rewind p', '.parts button']) {
+      // These are the caption, the description of the step, and the rule that is switched off.
+      for (const selector of ['.story', '.rewind p', '.parts button']) {
         t.equal(await copy.locator(selector).innerText(), await page.locator(selector).innerText());
       }
       t.equal(await copy.getByLabel('Rules', { exact: true }).inputValue(), '04-replication');

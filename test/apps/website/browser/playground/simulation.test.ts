@@ -12,6 +12,8 @@ import { renderSceneSvg } from '../../../../../lib/presentation/picture/svg-file
 import { Simulation } from '../../../../../apps/website/browser/playground/simulation.ts';
 import {
   formatPlaygroundAddress,
+  formatSavedRun,
+  openSavedRun,
   playgroundLimits,
   openPlaygroundLink,
   buildSimulationSetup,
@@ -259,5 +261,29 @@ test('an address from version 0.11.0, in which the reader writes to x, plays as 
 
   // The first and the last write are the client's.
   t.deepEqual(listWrites(simulation), ['x=2', 'x=2', 'x=3']);
+  t.end();
+});
+
+test('a link, and a rewind past a checkpoint, have the caption that the reader saw', (t) => {
+  const simulation = playRandomMoves(defaultOptions, { seed: 1, moveCount: 6 });
+  const { steps, caption } = simulation;
+  const linked = openPlaygroundLink(formatPlaygroundAddress(defaultOptions, simulation)).shared;
+
+  simulation.advance(100);
+  const rewound = simulation.at(steps);
+
+  t.ok(steps > 100, 'the first checkpoint after the start is at step 100');
+  t.notEqual(caption.says, '');
+  t.deepEqual([linked.simulation.caption.says, rewound.caption.says], [caption.says, caption.says]);
+  t.end();
+});
+
+test('a run that is saved after a rewind opens at that step, and keeps its later moves', (t) => {
+  const simulation = playRandomMoves(defaultOptions, { seed: 2, moveCount: 3 });
+
+  const opened = openSavedRun(formatSavedRun(defaultOptions, simulation.at(1))).shared.simulation;
+
+  t.deepEqual([opened.steps, opened.lastStep], [1, simulation.steps]);
+  t.deepEqual(opened.at(opened.lastStep).run.acts, simulation.run.acts);
   t.end();
 });
