@@ -1,7 +1,7 @@
 // Finds and starts an installed Chromium or Chrome, for the browser tests and the benchmarks.
 
 import { existsSync } from 'node:fs';
-import type { Browser } from 'playwright-core';
+import type { Browser, LaunchOptions } from 'playwright-core';
 
 /** The first path that exists is used, so the variable CHROMIUM overrides the other paths. */
 const browserPaths = [
@@ -15,7 +15,7 @@ const browserPaths = [
 
 export const hasBrowser = (): boolean => browserPaths.some(existsSync);
 
-export async function startBrowser(): Promise<Browser> {
+export async function startBrowser(options: LaunchOptions = {}): Promise<Browser> {
   const executablePath = browserPaths.find(existsSync);
   if (executablePath === undefined) {
     throw new Error(
@@ -25,5 +25,5 @@ export async function startBrowser(): Promise<Browser> {
 
   // Playwright takes half a second to load, which importers that start no browser should not pay.
   const { chromium } = await import('playwright-core');
-  return chromium.launch({ executablePath });
+  return chromium.launch({ ...options, executablePath });
 }

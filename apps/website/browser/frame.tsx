@@ -11,9 +11,15 @@ import { keepFocusInRuns } from './platform/keep-focus.ts';
 import { readFewestMoves, savePageToContinue, readPageToContinue } from './platform/progress.ts';
 import { installScrollAnchoring } from './platform/scroll-anchor.ts';
 import type { ExerciseResult } from './platform/exercise-results.ts';
-import { migrateSolvedNames, readExerciseResult } from './platform/exercise-results.ts';
-import { isWebsiteStored, readStorage } from './platform/storage.ts';
-import { explainMissingWorkshop } from './platform/from-disk.tsx';
+import {
+  isExerciseSolved,
+  migrateSolvedNames,
+  readExerciseResult,
+} from './platform/exercise-results.ts';
+import { isWebsiteStored, onStorageChange, readStorage } from './platform/storage.ts';
+import { siteUrl } from './platform/site-url.ts';
+import type * as CheckSaved from './workshop/check-saved.ts';
+import { explainMissingWorkshop, isFromDisk } from './platform/from-disk.tsx';
 
 interface Lesson {
   /** The chapter's folder, such as `03-voting`. */
@@ -28,11 +34,28 @@ startSearchAndScrolling();
 keepFocusInRuns();
 explainMissingWorkshop();
 const allLessons = listLessons();
-rememberOpenLesson(allLessons);
-showExerciseResults();
-markWonChallenges();
-updateContinueLink(allLessons);
+showProgress();
+onStorageChange(showProgress);
+// The editor on this page changes the storage without an event.
+document.querySelector('#chapters')?.addEventListener('beforetoggle', showProgress);
+onArrival();
+window.addEventListener('pageshow', ({ persisted }) => {
+  if (persisted) onArrival();
+});
 offerOfflineCopy();
+
+/** Runs again when the reader goes back to a page that the browser has kept alive. */
+function onArrival(): void {
+  rememberOpenLesson(allLessons);
+  // If the checker can't be loaded, the marks go on saying that the code is not checked.
+  checkUncheckedCode().catch(() => undefined);
+}
+
+function showProgress(): void {
+  showExerciseResults();
+  markWonChallenges();
+  updateContinueLink(allLessons);
+}
 
 function startSearchAndScrolling(): void {
   const search = document.querySelector<HTMLElement>('#search');
@@ -71,23 +94,36 @@ function rememberOpenLesson(lessons: readonly Lesson[]): void {
 /** Marks the exercises in the list of lessons and on the front page's cards. */
 function showExerciseResults(): void {
   for (const link of document.querySelectorAll<HTMLElement>('a[data-chapter]')) {
-    const mark = link.appendChild(document.createElement('span'));
-    mark.className = 'progress';
-    const update = () => {
-      const result = readExerciseResult(link.dataset.chapter ?? '');
-      mark.textContent = result ? ` ${formatResult(result)}` : '';
-      link.classList.toggle('won', result?.isSolved === true);
-    };
-
-    update();
-    // The code may have changed in another tab, before the reader came back, or in this page.
-    addEventListener('storage', update);
-    addEventListener('pageshow', update);
-    link.closest('[popover]')?.addEventListener('beforetoggle', update);
+    const exercise = link.dataset.chapter ?? '';
+    const result = readExerciseResult(exercise);
+    setMark(link, 'progress', result ? ` ${formatResult(result)}` : '');
+    link.classList.toggle('won', isExerciseSolved(exercise));
   }
 }
 
-function formatResult({ isSolved, milestones }: ExerciseResult): string {
+/** Puts the text at the end of `parent`, in place of an earlier mark. */
+function setMark(parent: Element, className: string, text: string): void {
+  const mark =
+    parent.querySelector(`.${className}`) ??
+    parent.appendChild(Object.assign(document.createElement('span'), { className }));
+  mark.textContent = text;
+}
+
+/** The checker is a large download, so only the front page loads it, and only if it has work. */
+async function checkUncheckedCode(): Promise<void> {
+  const cards = [...document.querySelectorAll<HTMLElement>('.cards a[data-chapter]')];
+  const results = cards.map(({ dataset }) => readExerciseResult(dataset.chapter ?? ''));
+  if (!results.includes('unchecked') || isFromDisk()) return;
+
+  const { href } = new URL(siteUrl('workshop/check-saved.js'), location.href);
+  const { checkSavedExercises } = (await import(href)) as typeof CheckSaved;
+  await checkSavedExercises(showProgress);
+}
+
+function formatResult(result: ExerciseResult | 'unchecked'): string {
+  if (result === 'unchecked') return '✎ not checked yet';
+
+  const { isSolved, milestones } = result;
   if (isSolved) return '✓ solved';
   if (milestones === 0) return '✎ started';
   return milestones === 1 ? '✎ 1 milestone reached' : `✎ ${milestones} milestones reached`;
@@ -101,7 +137,7 @@ function markWonChallenges(): void {
     // As in golf, par is the number of moves to match.
     const symbol = fewestMoves <= Number(link.dataset.par) ? '★' : '✓';
     link.classList.add('won');
-    link.querySelector('small')?.append(` · ${symbol} won in ${fewestMoves}`);
+    setMark(link.querySelector('small') ?? link, 'win', ` · ${symbol} won in ${fewestMoves}`);
   }
 }
 
@@ -115,7 +151,7 @@ function updateContinueLink(lessons: readonly Lesson[]): void {
   // If that page is a lesson, continue with the first unsolved lesson from there on.
   const position = lessons.findIndex(({ page }) => page === lastVisited.page);
   const lessonsAhead = position < 0 ? [] : lessons.slice(position);
-  const unsolved = lessonsAhead.find(({ chapter }) => !readExerciseResult(chapter)?.isSolved);
+  const unsolved = lessonsAhead.find(({ chapter }) => !isExerciseSolved(chapter));
   const { page, title } = unsolved ?? lastVisited;
   link.href = `./${page}`;
   link.textContent = `Continue: ${title}`;

@@ -19,17 +19,22 @@ const resultStorageKey = (exercise: string): string => `result:${exercise}`;
 export const saveExerciseResult = (exercise: string, code: string, result: ExerciseResult) =>
   writeStorage(resultStorageKey(exercise), JSON.stringify({ ...result, code }));
 
-/** Undefined if the exercise is blank. Code that has not been checked has earned nothing yet. */
-export function readExerciseResult(exercise: string): ExerciseResult | undefined {
+/** Undefined if the exercise is blank, and 'unchecked' if no check of its code has ended. */
+export function readExerciseResult(exercise: string): ExerciseResult | 'unchecked' | undefined {
   const savedCode = readStorage(exerciseStorageKey(exercise));
   if (savedCode === undefined) return undefined;
 
   const { code, isSolved, milestones } = readStoredObject(resultStorageKey(exercise));
-  if (code !== savedCode) return { isSolved: false, milestones: 0 };
+  if (code !== savedCode) return 'unchecked';
   return {
     isSolved: isSolved === true,
     milestones: typeof milestones === 'number' ? milestones : 0,
   };
+}
+
+export function isExerciseSolved(exercise: string): boolean {
+  const result = readExerciseResult(exercise);
+  return typeof result === 'object' && result.isSolved;
 }
 
 /**

@@ -45,30 +45,23 @@ export function removeFromStorage(key: string): boolean {
   }
 }
 
-/** Undefined stands for no value. By the time that a tab is told, `after` may be outdated. */
-interface StorageChange {
-  readonly before: string | undefined;
-  readonly after: string | undefined;
+export function listStorageKeys(): string[] {
+  try {
+    return Object.keys(window.localStorage);
+  } catch {
+    return [];
+  }
 }
 
 /**
- * Calls `notify` when another page has changed the key's value: a page in another tab, or a page
+ * Calls `notify` when another page may have changed the storage: a page in another tab, or a page
  * that was open before the reader went back to this one.
  */
-export function onStorageChange(key: string, notify: (change: StorageChange) => void): void {
-  window.addEventListener('storage', (event) => {
-    if (event.key !== key) return;
-    notify({ before: event.oldValue ?? undefined, after: event.newValue ?? undefined });
-  });
-
+export function onStorageChange(notify: () => void): void {
+  window.addEventListener('storage', notify);
   // A page in the browser's back/forward cache gets no storage events.
-  let textWhenHidden: string | undefined;
-  window.addEventListener('pagehide', () => {
-    textWhenHidden = readStorage(key);
-  });
   window.addEventListener('pageshow', ({ persisted }) => {
-    const after = readStorage(key);
-    if (persisted && after !== textWhenHidden) notify({ before: textWhenHidden, after });
+    if (persisted) notify();
   });
 }
 

@@ -1,64 +1,146 @@
-// Keeps an exercise in the browser's storage, which all tabs share. A tab saves the student's own
-// edits, and follows those from other tabs. It never saves a text that it has only received: by
-// then, the other tab may have saved a newer one.
+// Keeps an exercise in the browser's storage, which all tabs share. A tab saves an edit only while
+// it has the turn (see writing-turn.ts), and only if the edit began from the text that is saved.
+// Two texts are never merged: an edit that can't be saved under these rules becomes a copy (see
+// unsaved-copies.ts), and the tab shows the saved text again.
 
-import {
-  onStorageChange,
-  readStorage,
-  removeFromStorage,
-  writeStorage,
-} from '../platform/storage.ts';
 import { exerciseStorageKey } from '../platform/exercise-results.ts';
-import { mergeEdits } from './text-changes.ts';
+import { readStorage, removeFromStorage, writeStorage } from '../platform/storage.ts';
+import { tickMs } from './pause-detector.ts';
+import { UnsavedCopies } from './unsaved-copies.ts';
+import { WritingTurn } from './writing-turn.ts';
+
+/** 'refused' means that the storage is full or blocked. The next edit tries again. */
+export type SaveOutcome = 'saved' | 'refused' | 'copied';
+
+interface Listener {
+  /** The tab must now show this text, which is the saved one. */
+  readonly onText: (text: string) => void;
+  /** Says what has become of the latest edit. */
+  readonly onOutcome: (outcome: SaveOutcome) => void;
+}
 
 export class SavedExercise {
+  readonly copies: UnsavedCopies;
   private readonly key: string;
   private readonly blankText: string;
-  /** What this tab has last saved, until another tab builds on it. */
-  private ownText: string | undefined;
-  private hasUnsavedText = false;
+  private readonly listener: Listener;
+  private readonly turn: WritingTurn;
+  private readonly stopper = new AbortController();
+  /** The saved text that this tab shows, or from which its unsaved edit began. */
+  private baseText: string;
+  /** Whether this tab has written `baseText` during the turn that it still has. */
+  private isBaseOwn = false;
+  private unsavedText: string | undefined;
+  private wantsTurn = false;
+  private retryTimer: number | undefined;
 
-  constructor(exercise: string, blankText: string) {
+  /** `shownText` is what the student has last seen of the exercise. */
+  constructor(exercise: string, blankText: string, shownText: string, listener: Listener) {
     this.key = exerciseStorageKey(exercise);
     this.blankText = blankText;
+    this.baseText = shownText;
+    this.listener = listener;
+    this.copies = new UnsavedCopies(exercise);
+    this.turn = new WritingTurn(exercise);
+
+    const { signal } = this.stopper;
+    addEventListener('storage', () => this.update(), { signal });
+    addEventListener('pagehide', () => this.leave(), { signal });
+    // A page in the browser's back/forward cache gets no storage events.
+    addEventListener('pageshow', () => this.update(), { signal });
   }
 
-  read(): string {
+  /** Starts the handover early, so that it is over when the student types. */
+  requestTurn(): void {
+    // If the turn was lost unnoticed, this asks for a new one.
+    this.update();
+    this.wantsTurn = true;
+    this.update();
+  }
+
+  /** Saves the text at once if this tab has the turn, and otherwise after the handover. */
+  save(text: string): void {
+    this.unsavedText = text;
+    this.wantsTurn = true;
+    this.update();
+  }
+
+  stop(): void {
+    this.stopper.abort();
+    clearTimeout(this.retryTimer);
+    this.turn.release();
+  }
+
+  /** Acts on what the other tabs have stored, and saves the latest edit if that is allowed. */
+  update(): void {
+    if (this.turn.isLost()) this.endTurn();
+    if (this.read() !== this.baseText) this.showSavedText();
+    if (!this.wantsTurn) return;
+
+    const status = this.turn.take();
+    if (status === 'waiting') {
+      clearTimeout(this.retryTimer);
+      this.retryTimer = window.setTimeout(() => this.update(), tickMs);
+      return;
+    }
+    this.wantsTurn = false;
+
+    const text = this.unsavedText;
+    if (text === undefined) return;
+    const isSaved = status === 'held' && this.write(text);
+    if (isSaved) {
+      this.baseText = text;
+      this.isBaseOwn = true;
+      this.unsavedText = undefined;
+    }
+    this.listener.onOutcome(isSaved ? 'saved' : 'refused');
+  }
+
+  private leave(): void {
+    this.update();
+    this.endTurn();
+  }
+
+  private endTurn(): void {
+    this.turn.release();
+    this.wantsTurn = false;
+    this.isBaseOwn = false;
+    if (this.unsavedText !== undefined) this.showSavedText();
+  }
+
+  /** Keeps a copy of whatever the student would lose by that. */
+  private showSavedText(): void {
+    // A text can be replaced during its tab's own turn, as by a tab with an earlier release.
+    const ownText = this.unsavedText ?? (this.isBaseOwn ? this.baseText : undefined);
+    this.baseText = this.read();
+    this.isBaseOwn = false;
+    this.unsavedText = undefined;
+
+    if (ownText !== undefined) {
+      const isSaved = ownText === this.baseText;
+      if (!isSaved && ownText !== this.blankText) this.copies.add(ownText);
+      this.listener.onOutcome(isSaved ? 'saved' : 'copied');
+    }
+    this.listener.onText(this.baseText);
+  }
+
+  private read(): string {
     return readStorage(this.key) ?? this.blankText;
   }
 
-  /** False if the browser refuses, or has no room left. */
-  save(text: string): boolean {
+  private write(text: string): boolean {
     // A blank exercise is not stored, so that loading a file over it needs no confirmation.
-    const isSaved =
-      text === this.blankText ? removeFromStorage(this.key) : writeStorage(this.key, text);
-    this.ownText = text;
-    this.hasUnsavedText = !isSaved;
-    return isSaved;
+    return text === this.blankText ? removeFromStorage(this.key) : writeStorage(this.key, text);
   }
+}
 
-  /** Calls `show` with the text that this tab should have after another tab's edit. */
-  follow(show: (text: string) => void): void {
-    onStorageChange(this.key, (change) => {
-      // The editor has the only copy of a text that could not be saved.
-      if (this.hasUnsavedText) return;
-
-      const before = change.before ?? this.blankText;
-      const after = change.after ?? this.blankText;
-      const stored = this.read();
-
-      // A busy tab handles a key before the news of an earlier edit, and so saves over that edit.
-      const isOverwritten = stored === this.ownText && stored !== before && stored !== after;
-      if (isOverwritten) {
-        const merged = mergeEdits(before, stored, after);
-        this.save(merged);
-        show(merged);
-      } else {
-        this.ownText = undefined;
-        // The storage may be ahead of this news. If a key were typed into that newer text, the
-        // edits that have yet to be reported would be merged into it a second time.
-        show(after);
-      }
-    });
-  }
+/** Saves an exercise that this page doesn't show, in place of `replacedText`, which may be ''. */
+export async function saveOtherExercise(exercise: string, replacedText: string, text: string) {
+  let saved: SavedExercise | undefined;
+  const outcome = await new Promise<SaveOutcome>((onOutcome) => {
+    saved = new SavedExercise(exercise, '', replacedText, { onOutcome, onText: () => undefined });
+    saved.save(text);
+  });
+  saved?.stop();
+  return outcome;
 }

@@ -1,13 +1,14 @@
 // Stores what a check has found, so that other pages can show a student's progress. The exercise in
-// the editor is checked as the student types. One that comes from a file is checked here.
+// the editor is checked as the student types. Any other is checked here.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts';
-import { saveExerciseResult } from '../platform/exercise-results.ts';
+import { exerciseStorageKey, saveExerciseResult } from '../platform/exercise-results.ts';
+import { readStorage } from '../platform/storage.ts';
 import { EditorChecker } from './checker.ts';
-import type { JudgedVerdict } from './workshop-verdict.ts';
+import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { countReachedMilestones } from './workshop-verdict.ts';
 
 /** Returns an exercise's path, and what it is judged against: a chapter, or the milestones. */
@@ -20,12 +21,21 @@ export function lookUpExercise(name: string) {
   return { assignments, file: chapter ? exerciseFile(chapter) : capstoneStarter };
 }
 
-export function saveVerdict(exercise: string, { grading, stages, isSolved }: JudgedVerdict): void {
-  const result = { isSolved, milestones: countReachedMilestones(stages) };
-  saveExerciseResult(exercise, grading.text, result);
+/** Stores what `text` has earned, if that is the exercise's saved code. */
+export function saveVerdict(exercise: string, text: string, verdict: WorkshopVerdict): void {
+  // A slow check of older code must not replace the result of the code that is saved now.
+  if (text !== readStorage(exerciseStorageKey(exercise))) return;
+  // A check that has broken off, as without a network, says nothing about the code.
+  if (verdict.kind === 'error') return;
+
+  const result =
+    verdict.kind === 'judged'
+      ? { isSolved: verdict.isSolved, milestones: countReachedMilestones(verdict.stages) }
+      : { isSolved: false, milestones: 0 };
+  saveExerciseResult(exercise, text, result);
 }
 
-/** Checks an exercise that is not open. Code that does not run earns nothing. */
+/** Checks an exercise that is not open. */
 export async function checkAndSaveResult(exercise: string, text: string): Promise<void> {
   const { assignments, file } = lookUpExercise(exercise);
   const checker = new EditorChecker(assignments, file);
@@ -33,7 +43,7 @@ export async function checkAndSaveResult(exercise: string, text: string): Promis
     const compiled = await checker.compile(text);
     const { signal } = new AbortController();
     const verdict = await checker.judge({ text, compiled, signal, report: () => undefined });
-    if (verdict.kind === 'judged') saveVerdict(exercise, verdict);
+    saveVerdict(exercise, text, verdict);
   } catch {
     // The exercise's own page checks it again, and explains the error.
   } finally {

@@ -7,6 +7,7 @@
 // 3. types.ts (the compiler) and grading-worker.ts (the grader) are the two kinds of web worker.
 // 4. workshop-verdict.ts and grading-state.ts define the result, and verdict.tsx shows it.
 // 5. toolbar.tsx downloads and loads a student's work.
+// 6. saved-exercise.ts keeps that work in the browser, where one tab at a time may write it.
 
 import { render } from 'preact';
 import { lookUpExercise } from './saved-results.ts';

@@ -4,7 +4,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
-import { onStorageChange } from '../platform/storage.ts';
+import { onStorageChange, readStorage } from '../platform/storage.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { EditorChecker } from './checker.ts';
 import { listEarlierChapters } from './chapters-to-build-on.ts';
@@ -77,9 +77,15 @@ export function useExerciseCheck(options: Options) {
     checkAfter(0);
 
     // A check also uses the student's earlier exercises, which another tab may change.
-    for (const { name } of listEarlierChapters(assignments[0])) {
-      onStorageChange(exerciseStorageKey(name), () => checkAfter(typingPauseMs));
-    }
+    const earlierKeys = listEarlierChapters(assignments[0]).map(({ name }) =>
+      exerciseStorageKey(name),
+    );
+    let earlierTexts = earlierKeys.map((key) => readStorage(key));
+    onStorageChange(() => {
+      const texts = earlierKeys.map((key) => readStorage(key));
+      if (texts.some((text, index) => text !== earlierTexts[index])) checkAfter(typingPauseMs);
+      earlierTexts = texts;
+    });
 
     document.addEventListener('keydown', (event) => {
       if (!isSaveShortcut(event)) return;

@@ -9,7 +9,6 @@ import {
 import { fakeLocalStorage } from './fake-storage.ts';
 
 const solved = { isSolved: true, milestones: 0 };
-const started = { isSolved: false, milestones: 0 };
 
 test('a result counts only while the code that earned it is saved', (t) => {
   const storage = fakeLocalStorage(t, { 'exercise:capstone': 'mine' });
@@ -18,7 +17,7 @@ test('a result counts only while the code that earned it is saved', (t) => {
   t.deepEqual(readExerciseResult('capstone'), result);
 
   storage.setItem('exercise:capstone', 'edited');
-  t.deepEqual(readExerciseResult('capstone'), started);
+  t.deepEqual(readExerciseResult('capstone'), 'unchecked');
 
   storage.removeItem('exercise:capstone');
   t.equal(readExerciseResult('capstone'), undefined, 'after a reset');
@@ -40,11 +39,11 @@ test('a chapter that 0.14.0 lists as solved stays solved until its code changes'
 
   migrateSolvedNames();
   const results = ['01-roles', '02-terms', '03-voting'].map(readExerciseResult);
-  t.deepEqual(results, [solved, undefined, started]);
+  t.deepEqual(results, [solved, undefined, 'unchecked']);
 
   storage.setItem('exercise:01-roles', 'edited');
   migrateSolvedNames();
-  t.deepEqual(readExerciseResult('01-roles'), started);
+  t.deepEqual(readExerciseResult('01-roles'), 'unchecked');
   t.end();
 });
 
