@@ -59,11 +59,13 @@ visit(
     await page.evaluate((items) => void Object.assign(sessionStorage, items), savedInTab);
     const readLink = (exercise) =>
       page.locator(`#chapters [data-chapter="${exercise}"]`).textContent();
+    // The checker never arrives, so that the marks show only what was stored.
+    await page.route('**/check-saved.js', () => {});
 
     await page.goto(`${address}index.html`);
 
     t.deepEqual(await readSolvedChapters(page), ['01-roles']);
-    t.match(await readLink('02-terms'), /started/);
+    t.match(await readLink('02-terms'), /not checked yet/);
     t.match(await readLink('capstone'), /1 milestone reached/);
     t.equal(await page.locator('#continue').textContent(), 'Continue: Chapter 6: Partitions');
   },

@@ -10,7 +10,9 @@ import { newPageWithBackForwardCache, visit } from './in-browser.ts';
 async function leaveAndGoBack(page: Page, otherAddress: string, script: string): Promise<boolean> {
   const session = await page.context().newCDPSession(page);
   const { pathname } = new URL(page.url());
-  await page.evaluate(`addEventListener('pageshow', (event) => (window.wasCached = event.persisted))`);
+  await page.evaluate(
+    `addEventListener('pageshow', (event) => (window.wasCached = event.persisted))`,
+  );
   await page.goto(otherAddress);
   await page.evaluate(script);
 
