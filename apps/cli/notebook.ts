@@ -11,7 +11,6 @@ import {
   rmSync,
   statSync,
 } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
@@ -27,14 +26,14 @@ import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../lib/ter
 import { readLenientJson } from '../../lib/terminal/json-file.ts';
 import { findChapterName } from './common/chapter-names.ts';
 import { openLogSource } from './common/log-files.ts';
-
-const host = '127.0.0.1';
-
-/**
- * A browser stores the reader's work separately for each port, so we always try 8000 first. The
- * fallbacks start at 8200, because the database of chapter 13 needs 8001 to 8107.
- */
-const defaultPorts = [8000, ...Array.from({ length: 20 }, (_, offset) => 8200 + offset)];
+import {
+  defaultPort,
+  findPortForRecording,
+  formatAddress,
+  host,
+  isAlreadyServed,
+  writeIdentity,
+} from './notebook-port.ts';
 
 interface Flags {
   readonly port?: number;
@@ -55,7 +54,7 @@ export const command = createSubcommand(
   )
   .option(
     '--port <number>',
-    'the port to listen on (default: 8000 if it is free, otherwise the first free port starting at 8200)',
+    `the port to listen on (default: ${defaultPort}); the browser keeps your work separately for each port`,
     positiveIntegerUpTo(65_535),
   )
   .action(async (target: string | undefined, flags: Flags) => {
@@ -65,20 +64,41 @@ export const command = createSubcommand(
         '`--names` can only be used when you open a recording made by `stress`.',
       );
     }
-    const excerpt = recording === undefined ? undefined : await readExcerpt(recording, flags.names);
-    const port = await findFreePort(flags.port === undefined ? defaultPorts : [flags.port]);
 
-    // Stop esbuild first, or its server would live on while we delete the temporary folder.
-    const quit = () => void stop().finally(() => process.exit());
-    process.once('SIGINT', quit).once('SIGTERM', quit);
-
-    const { address } = await serveSiteFolder(await prepareSiteFolder(), port, excerpt);
-    if (excerpt) {
-      console.log(`The recording is at ${address}recording.html until you press Ctrl-C.`);
+    if (recording === undefined) {
+      await serveNotebook(page ?? '', flags.port ?? defaultPort);
     } else {
-      console.log(`The notebook is at ${address}${page ?? ''} until you press Ctrl-C.`);
+      await serveRecording(await readExcerpt(recording, flags.names), flags.port);
     }
   });
+
+async function serveNotebook(page: string, port: number): Promise<void> {
+  const address = `${formatAddress(port)}${page}`;
+  const printRunningAddress = () => console.log(`The notebook is already running at ${address}`);
+  if (await isAlreadyServed(port)) return printRunningAddress();
+
+  const folder = await prepareSiteFolder();
+
+  // A build takes seconds, in which another `notebook` may have taken the port.
+  if (await isAlreadyServed(port)) {
+    printRunningAddress();
+    return quit();
+  }
+
+  await serveSiteFolder(folder, port);
+  console.log(`The notebook is at ${address} until you press Ctrl-C.`);
+}
+
+async function serveRecording(excerpt: RecordingExcerpt, requestedPort?: number): Promise<void> {
+  const port = await findPortForRecording(requestedPort);
+  const folder = await prepareSiteFolder();
+
+  const { address } = await serveSiteFolder(folder, port, excerpt);
+  console.log(`The recording is at ${address}recording.html until you press Ctrl-C.`);
+}
+
+/** Stops esbuild first, or its server would live on while we delete the temporary folder. */
+const quit = () => void stop().finally(() => process.exit());
 
 /** Decides whether the argument names a page of the website or a recording. */
 function parseTarget(target: string | undefined): { page?: string; recording?: string } {
@@ -140,25 +160,11 @@ async function readExcerpt(file: string, namesFile: string | undefined): Promise
   return readRecordingExcerpt(source, judge, buildLessonSitePath, names);
 }
 
-async function findFreePort(ports: readonly number[]): Promise<number> {
-  for (const port of ports) {
-    if (await isPortFree(port)) return port;
-  }
-  throw new UsageError(
-    `Port ${ports[0]} is already in use. Use \`--port\` to choose a different port.`,
-  );
-}
-
-const isPortFree = (port: number) =>
-  new Promise<boolean>((resolve) => {
-    const server = createServer().on('error', () => resolve(false));
-    server.listen(port, host, () => server.close(() => resolve(true)));
-  });
-
 /** Puts the website into a temporary folder, which is deleted when the process exits. */
 async function prepareSiteFolder(): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  process.once('SIGINT', quit).once('SIGTERM', quit);
 
   const isCheckout = existsSync(join(packageRoot, 'apps/website/html/site.ts'));
   if (isCheckout) {
@@ -172,6 +178,8 @@ async function prepareSiteFolder(): Promise<string> {
     copyFiles(join(packageRoot, 'dist/site'), folder, hasExtension);
     copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
   }
+
+  writeIdentity(folder);
   return folder;
 }
 
@@ -195,7 +203,7 @@ export async function serveSiteFolder(
 ) {
   const server = await context(excerpt ? buildExcerptOptions(folder, JSON.stringify(excerpt)) : {});
   const { port } = await server.serve({ host, port: requestedPort, servedir: folder });
-  return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
+  return { address: formatAddress(port), stop: () => server.dispose() };
 }
 
 /**
