@@ -2,13 +2,26 @@
 // the user has changed or added. `git pull` can't do that: it either refuses, or merges our lines
 // into the user's file, perhaps with conflict markers.
 //
+// The files that our commands are made of, the "program", only work if they all come from one
+// release. If the user's version of such a file is in the way, nothing is upgraded, and the user is
+// told how to move it aside.
+//
 // docs/upgrade.md pipes the new release's copy of this file into `node`, so that it works in a
 // clone of any age. That's why it imports nothing but Node's own modules.
 
 const { execFileSync } = require('node:child_process');
-const { lstatSync, mkdtempSync, rmSync } = require('node:fs');
+const { existsSync, lstatSync, mkdtempSync, readFileSync, rmSync } = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join, posix } = require('node:path');
+
+const packageFiles = ['package.json', 'package-lock.json'];
+
+/** The flag with which `npm install` adds a package to each list in package.json. */
+const installFlagByList = {
+  dependencies: '--save-prod',
+  devDependencies: '--save-dev',
+  optionalDependencies: '--save-optional',
+};
 
 function git(args, options = {}) {
   const stdio = ['pipe', 'pipe', 'inherit'];
@@ -42,6 +55,79 @@ function isPathTaken(file) {
   return true;
 }
 
+/** `lib/node/log.ts` and a chapter's rules are part of the program, but an exercise is not. */
+function isProgramFile(file) {
+  if (packageFiles.includes(file) || file === 'tsconfig.json') return true;
+  if (/^(apps|bin|lib|tools)\//.test(file)) return true;
+  return /^chapters\/.*\.ts$/.test(file) && !/\/(exercise|bug|course)\.ts$/.test(file);
+}
+
+/** Lists the files of the new release's program that differ from those of the old one. */
+function listNewProgramFiles(oldRelease, release) {
+  const files = listChanges(['--diff-filter=d', oldRelease, release]).filter(isProgramFile);
+
+  // `npm ci` fails unless these two agree, so one is never replaced without the other.
+  const changesPackages = files.some((file) => packageFiles.includes(file));
+  return changesPackages ? [...new Set([...packageFiles, ...files])] : files;
+}
+
+const readManifest = (commit) => JSON.parse(git(['show', `${commit}:package.json`]));
+
+function requireSupportedNode(release) {
+  // ">=26"
+  const [, oldestMajor] = /^>=(\d+)/.exec(readManifest(release).engines?.node ?? '') ?? [];
+  if (Number(oldestMajor ?? 0) <= parseInt(process.versions.node, 10)) return;
+
+  throw new Error(
+    `The new release needs Node.js ${oldestMajor}, but this is ${process.versions.node}. Install that first, and then upgrade again.`,
+  );
+}
+
+/** Returns an `npm install` command for each package that the user has added to package.json. */
+function listInstallCommands(oldRelease, release) {
+  let manifest;
+  try {
+    manifest = JSON.parse(readFileSync('package.json', 'utf8'));
+  } catch (error) {
+    throw new Error(`Your package.json can't be read: ${error.message}`, { cause: error });
+  }
+
+  const lists = Object.keys(installFlagByList);
+  const ourPackages = [oldRelease, release]
+    .map(readManifest)
+    .flatMap((ours) => lists.flatMap((list) => Object.keys(ours[list] ?? {})));
+
+  return lists.flatMap((list) =>
+    Object.entries(manifest[list] ?? {})
+      .filter(([name]) => !ourPackages.includes(name))
+      .map(([name, version]) => `npm install ${installFlagByList[list]} '${name}@${version}'`),
+  );
+}
+
+/** `a.ts` gets the name `a.ts.mine`, or `a.ts.mine2` if an earlier upgrade has used that. */
+function chooseBackupName(file) {
+  let name = `${file}.mine`;
+  for (let number = 2; existsSync(name); number++) name = `${file}.mine${number}`;
+  return name;
+}
+
+/** The commands work in a Unix shell and in PowerShell. */
+function describeFilesInTheWay(files, oldRelease, release) {
+  const commands = [
+    ...files.map((file) => `mv ${file} ${chooseBackupName(file)}`),
+    'git show "@{upstream}:tools/upgrade-clone.js" | node',
+    'npm ci',
+    ...(files.includes('package.json') ? listInstallCommands(oldRelease, release) : []),
+  ];
+  return [
+    `The new release can't run with your version of ${files.join(', ')}.`,
+    `To keep yours under another name and upgrade, run these commands in ${process.cwd()}:`,
+    '',
+    ...commands.map((command) => `  ${command}`),
+    '',
+  ].join('\n');
+}
+
 /** Returns a commit that has the user's commits, plus the release's version of `files`. */
 function createMergeCommit(release, files, scratchIndex) {
   git(['read-tree', 'HEAD'], scratchIndex);
@@ -57,14 +143,26 @@ function upgradeClone(scratchIndex) {
   const oldRelease = git(['merge-base', 'HEAD', release]).trim();
   if (oldRelease === release) return console.log('This clone already has the latest release.');
 
-  const committed = listChanges([oldRelease, 'HEAD']);
-  const staged = listChanges(['--cached', 'HEAD']);
+  requireSupportedNode(release);
+
+  // The program needs all its files, so one that the user has deleted or moved aside comes back.
+  const programFiles = listNewProgramFiles(oldRelease, release);
+  const missing = programFiles.filter((file) => !existsSync(file));
+
+  const committed = without(listChanges([oldRelease, 'HEAD']), missing);
+  const staged = without(listChanges(['--cached', 'HEAD']), missing);
   // The user's index would hide the edits to a file that is marked with `--assume-unchanged`.
   git(['read-tree', oldRelease], scratchIndex);
-  const edited = listChanges([oldRelease], scratchIndex);
+  const edited = without(listChanges([oldRelease], scratchIndex), missing);
   const usersFiles = [...committed, ...staged, ...edited];
 
-  const released = listChanges([oldRelease, release]);
+  const added = listChanges(['--diff-filter=A', oldRelease, release]);
+  const inTheWay = without(programFiles, missing).filter(
+    (file) => usersFiles.includes(file) || added.includes(file),
+  );
+  if (inTheWay.length > 0) throw new Error(describeFilesInTheWay(inTheWay, oldRelease, release));
+
+  const released = [...new Set([...listChanges([oldRelease, release]), ...programFiles])];
   const hasOwnCommits = git(['rev-parse', 'HEAD']).trim() !== oldRelease;
   const newHead = hasOwnCommits
     ? createMergeCommit(release, without(released, committed), scratchIndex)
@@ -72,7 +170,6 @@ function upgradeClone(scratchIndex) {
 
   // The old files go first, because a deleted file may make room for a new one.
   const restore = ['restore', '--source', release, '--worktree'];
-  const added = listChanges(['--diff-filter=A', oldRelease, release]);
   const oldFiles = without(without(released, added), usersFiles);
   runGitOnFiles(restore, oldFiles);
   const newFiles = without(added, usersFiles).filter((file) => !isPathTaken(file));

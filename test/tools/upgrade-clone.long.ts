@@ -1,7 +1,7 @@
 // Follows the commands of docs/upgrade.md in a clone of a small repository, whose new release
 // changes, moves, and adds the very files that the user has worked on.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
@@ -91,13 +91,59 @@ const waysToKeepWork = {
   committed: `${setIdentity}; git add --all; git commit --message Mine`,
 };
 
+function cloneRelease(t, files) {
+  const origin = createEmptyFolder(t);
+  const clone = createEmptyFolder(t);
+  shell(origin, `git init; ${setIdentity}`);
+  publish(origin, files);
+  execFileSync('git', ['clone', '--quiet', origin, clone], { env });
+  return { origin, clone };
+}
+
+/** Runs the manual's steps up to the script, which may refuse. */
+const tryUpgrade = (cwd) =>
+  spawnSync('sh', ['-c', 'git fetch -q; git show "@{upstream}:tools/upgrade-clone.js" | node'], {
+    cwd,
+    env,
+    encoding: 'utf8',
+  });
+
+/** The message's indented lines, such as "  npm ci". */
+const listCommands = (message) => message.match(/(?<=^ {2}).+/gm).join('\n');
+
+const describeClone = (clone) => shell(clone, 'git rev-parse HEAD; git status --short; git diff');
+
+/** A package in a folder, which npm installs without a network. */
+const packageNamed = (name) => ({
+  [`${name}/package.json`]: JSON.stringify({ name, version: '1.0.0' }),
+  [`${name}/index.js`]: `module.exports = '${name}';`,
+});
+
 for (const [state, keepWork] of Object.entries(waysToKeepWork)) {
+  test(`a clone whose added npm package is ${state} stays untouched, and the printed commands upgrade it`, (t) => {
+    const { origin, clone } = cloneRelease(t, oldRelease);
+    writeFiles(clone, { ...packageNamed('mine'), '03/exercise.ts': 'mine\n' });
+    shell(clone, `npm install --save-dev ./mine; ${keepWork}`);
+    const before = describeClone(clone);
+    writeFiles(origin, packageNamed('ours'));
+    shell(origin, 'npm install --package-lock-only ./ours');
+    publish(origin, otherChanges);
+
+    const refusal = tryUpgrade(clone);
+
+    t.equal(refusal.status, 2);
+    t.equal(describeClone(clone), before);
+
+    shell(clone, listCommands(refusal.stderr));
+
+    t.equal(shell(clone, `node -p "require('mine') + ' ' + require('ours')"`), 'mine ours\n');
+    t.deepEqual(readFiles(clone, otherChanges), otherChanges);
+    t.equal(readFileSync(join(clone, '03/exercise.ts'), 'utf8'), 'mine\n');
+    t.end();
+  });
+
   test(`two upgrades of a clone leave ${state} work as it was, and update the other files`, (t) => {
-    const origin = createEmptyFolder(t);
-    const clone = createEmptyFolder(t);
-    shell(origin, `git init; ${setIdentity}`);
-    publish(origin, oldRelease);
-    execFileSync('git', ['clone', '--quiet', origin, clone], { env });
+    const { origin, clone } = cloneRelease(t, oldRelease);
     writeFiles(clone, work);
     shell(clone, keepWork);
     const ownCommit = shell(clone, 'git rev-parse HEAD').trim();
@@ -119,3 +165,47 @@ for (const [state, keepWork] of Object.entries(waysToKeepWork)) {
     t.end();
   });
 }
+
+test('a touched lockfile, an edited rule, and a file where new code goes are moved aside whole', (t) => {
+  const { origin, clone } = cloneRelease(t, { ...oldRelease, 'chapters/03/voting.ts': 'old\n' });
+  const usersFiles = {
+    'package-lock.json': `${oldRelease['package-lock.json']}\n`,
+    'chapters/03/voting.ts': 'mine\n',
+    'chapters/03/voting.ts.mine': 'from an earlier upgrade\n',
+    'lib/added.ts': 'mine\n',
+  };
+  writeFiles(clone, { ...usersFiles, 'lib/changed.ts': undefined });
+  const newProgram = {
+    ...otherChanges,
+    'package.json': '{"version":"2.0.0"}',
+    'chapters/03/voting.ts': 'new\n',
+    'lib/added.ts': 'new\n',
+  };
+  publish(origin, newProgram);
+
+  shell(clone, listCommands(tryUpgrade(clone).stderr));
+
+  const backups = {
+    'package-lock.json.mine': usersFiles['package-lock.json'],
+    'chapters/03/voting.ts.mine': 'from an earlier upgrade\n',
+    'chapters/03/voting.ts.mine2': 'mine\n',
+    'lib/added.ts.mine': 'mine\n',
+  };
+  t.deepEqual(readFiles(clone, backups), backups);
+  t.deepEqual(readFiles(clone, newProgram), newProgram);
+  t.equal(shell(clone, 'git status --short --untracked-files=no'), '', 'ours count as unchanged');
+  t.end();
+});
+
+test('a release that needs a newer Node.js leaves the clone untouched, and names the version', (t) => {
+  const { origin, clone } = cloneRelease(t, oldRelease);
+  const before = describeClone(clone);
+  publish(origin, { ...otherChanges, 'package.json': '{"engines":{"node":">=999"}}' });
+
+  const { status, stderr } = tryUpgrade(clone);
+
+  t.equal(status, 2);
+  t.ok(stderr.includes('needs Node.js 999'));
+  t.equal(describeClone(clone), before);
+  t.end();
+});
