@@ -28,6 +28,7 @@ import type { SourceMap } from '../../../../lib/student-code/stack-locations.ts'
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 import { editorFileNames, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
+import { isCausedByCode } from './code-errors.ts';
 import type { GradingFailure } from './grading-failure.ts';
 import { describeFailure } from './grading-failure.ts';
 
@@ -91,8 +92,10 @@ onmessage = ({
   const response = 'prepare' in request ? prepareSmokeTest(request.prepare) : grade(request);
   response.then(
     (answer) => postMessage({ id, answer }),
-    (error: unknown) =>
-      postMessage({ id, error: error instanceof Error ? error.message : String(error) }),
+    (error: unknown) => {
+      const message = error instanceof Error ? error.message : String(error);
+      postMessage({ id, error: message, blamesCode: isCausedByCode(error) });
+    },
   );
 };
 

@@ -9,7 +9,7 @@ import { exerciseStorageKey, saveExerciseResult } from '../platform/exercise-res
 import { readStorage } from '../platform/storage.ts';
 import { EditorChecker } from './checker.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
-import { countReachedMilestones } from './workshop-verdict.ts';
+import { buildErrorVerdict, countReachedMilestones } from './workshop-verdict.ts';
 
 /** Returns an exercise's path, and what it is judged against: a chapter, or the milestones. */
 export function lookUpExercise(name: string) {
@@ -26,7 +26,7 @@ export function saveVerdict(exercise: string, text: string, verdict: WorkshopVer
   // A slow check of older code must not replace the result of the code that is saved now.
   if (text !== readStorage(exerciseStorageKey(exercise))) return;
   // A check that has broken off, as without a network, says nothing about the code.
-  if (verdict.kind === 'error') return;
+  if (verdict.kind === 'error' && !verdict.blamesCode) return;
 
   const result =
     verdict.kind === 'judged'
@@ -44,8 +44,9 @@ export async function checkAndSaveResult(exercise: string, text: string): Promis
     const { signal } = new AbortController();
     const verdict = await checker.judge({ text, compiled, signal, report: () => undefined });
     saveVerdict(exercise, text, verdict);
-  } catch {
+  } catch (error) {
     // The exercise's own page checks it again, and explains the error.
+    saveVerdict(exercise, text, buildErrorVerdict(error));
   } finally {
     checker.stop();
   }

@@ -6,6 +6,7 @@ import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { onStorageChange, readStorage } from '../platform/storage.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
+import { buildErrorVerdict } from './workshop-verdict.ts';
 import { EditorChecker } from './checker.ts';
 import { listEarlierChapters } from './chapters-to-build-on.ts';
 import type { ExerciseData } from './exercise-data.ts';
@@ -52,8 +53,7 @@ export function useExerciseCheck(options: Options) {
         latestOptions.current.onCompiled(compilerErrors);
         report(await checker.judge({ text, compiled, signal, report }), true);
       } catch (error) {
-        const message = error instanceof Error ? error.message : String(error);
-        report({ kind: 'error', message, compilerErrors }, true);
+        report(buildErrorVerdict(error, compilerErrors), true);
       }
       if (!signal.aborted) setFinal(true);
     };

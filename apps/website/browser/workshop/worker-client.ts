@@ -1,9 +1,12 @@
 // Turns the messages of a web worker into promises. Each question is posted as `{ id, asks }`, and
 // the worker replies with the same id and either an answer or an error.
 
+import { ProgramError } from '../../../../lib/student-code/errors.ts';
+
+/** A posted error loses its class, so `blamesCode` says if the student's code has caused it. */
 type Reply<Answer> =
   | { readonly id: number; readonly answer: Answer }
-  | { readonly id: number; readonly error: string };
+  | { readonly id: number; readonly error: string; readonly blamesCode?: boolean };
 
 export class WorkerClient<Question> {
   private readonly worker: Worker;
@@ -39,8 +42,8 @@ export class WorkerClient<Question> {
         if (data.id !== id) return;
         this.worker.removeEventListener('message', listen);
         this.pending.delete(id);
-        if ('error' in data) reject(new Error(data.error));
-        else resolve(data.answer);
+        if ('answer' in data) resolve(data.answer);
+        else reject(data.blamesCode ? new ProgramError(data.error) : new Error(data.error));
       };
       this.pending.set(id, reject);
       this.worker.addEventListener('message', listen);

@@ -10,6 +10,7 @@ import type { Authorship } from '../../../../lib/exercise/authorship.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { computeExerciseStatus } from '../../../../lib/grader/exercise-status.ts';
+import { isCausedByCode } from './code-errors.ts';
 import type { GradingState } from './grading-state.ts';
 import { buildGradingFacts } from './grading-state.ts';
 
@@ -33,8 +34,8 @@ export type WorkshopVerdict = { readonly compilerErrors: readonly ExplainedCompi
   | { readonly kind: 'untouched' }
   /** The text has a syntax error. */
   | { readonly kind: 'unreadable' }
-  /** The code does not load, or the check itself has failed. */
-  | { readonly kind: 'error'; readonly message: string }
+  /** The code does not load (`blamesCode`), or the check itself has failed. */
+  | { readonly kind: 'error'; readonly message: string; readonly blamesCode: boolean }
   /** The code is being judged, and nothing is known yet but its type errors. */
   | { readonly kind: 'checking' }
   | {
@@ -51,6 +52,14 @@ export type WorkshopVerdict = { readonly compilerErrors: readonly ExplainedCompi
 );
 
 export type JudgedVerdict = Extract<WorkshopVerdict, { kind: 'judged' }>;
+
+export function buildErrorVerdict(
+  error: unknown,
+  compilerErrors: readonly ExplainedCompilerError[] = [],
+): WorkshopVerdict {
+  const message = error instanceof Error ? error.message : String(error);
+  return { kind: 'error', message, blamesCode: isCausedByCode(error), compilerErrors };
+}
 
 /** Whether the check on the student's earlier exercises has failed, or could not be made. */
 export function hasTroubleWithEarlierExercises({ withEarlierExercises: result }: JudgedVerdict) {

@@ -79,16 +79,22 @@ visit(
   {
     address: 'challenges/index.html',
     hasOwnPage: true,
-    saved: { '01-roles': solutionText(chapterNamed('01-roles')), '02-terms': 'const = ;' },
+    saved: {
+      '01-roles': solutionText(chapterNamed('01-roles')),
+      '02-terms': 'const = ;',
+      '03-voting': 'throw new Error("while loading");',
+      '04-replication': 'while (true);',
+    },
   },
   async (t, _, page, { address }) => {
     const readMarks = async (list: string) =>
-      (await page.locator(`${list} .progress`).allTextContents()).slice(0, 3);
-    t.deepEqual(await readMarks('#chapters'), [' ✎ not checked yet', ' ✎ not checked yet', '']);
+      (await page.locator(`${list} .progress`).allTextContents()).slice(0, 5);
+    t.deepEqual(await readMarks('#chapters'), [...Array(4).fill(' ✎ not checked yet'), '']);
 
     await page.goto(`${address}index.html`);
-    await page.locator('.cards .progress', { hasText: 'started' }).waitFor({ timeout: 300_000 });
+    const unchecked = page.locator('.cards .progress', { hasText: 'not checked' });
+    await unchecked.first().waitFor({ state: 'detached', timeout: 300_000 });
 
-    t.deepEqual(await readMarks('.cards'), [' ✓ solved', ' ✎ started', '']);
+    t.deepEqual(await readMarks('.cards'), [' ✓ solved', ...Array(3).fill(' ✎ started'), '']);
   },
 );
