@@ -60,7 +60,7 @@ export const maxStepsOutOfMemory = 5;
 export class LimitError extends Error {
   /** Whether the node has used up what all its steps together may use, and answers no more. */
   readonly isFinal: boolean;
-  /** Whether the clock stopped the node, and not a count, so that a faster machine might not. */
+  /** Whether the clock or a kill stopped the node, and not a count, so that a retry may pass. */
   readonly wasTooSlow: boolean;
   /** Whether a call was stopped before it returned, as happens to an endless loop. */
   readonly mayBeLoop: boolean;

@@ -89,6 +89,8 @@ export abstract class JsonNode implements RaftNode {
   refused: string | undefined;
   /** Whether a step has run into a limit on time. */
   wasTooSlow = false;
+  /** Whether one of the node's processes was killed, as when the computer runs out of memory. */
+  wasKilled = false;
   /** The total length of `$private` in all answers so far. */
   protected privateCharacters = 0;
   private publicCharacters = 0;
@@ -168,6 +170,12 @@ export abstract class JsonNode implements RaftNode {
   get isCareful(): boolean {
     return this.guestSteps < carefulSteps;
   }
+
+  /**
+   * The judge takes whatever a step throws for the node's mistake. So call this before a result is
+   * used: it throws if the node has failed while the disk was full.
+   */
+  throwIfDiskWasFull(): void {}
 
   /** Ends the processes that the node runs in, if it has any. */
   stop(): void {}

@@ -11,6 +11,8 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
+import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';
+import { DiskFullError, findFullDisk } from '../../../lib/grader/child-process/disk-space.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
@@ -53,9 +55,14 @@ async function loadAndJudge(
       : runPrecheck(assignment, job));
   } catch (error) {
     if (error instanceof JobCancelledError) return { results: [] };
+    if (error instanceof DiskFullError) throw error;
 
     const isStudentsFault = error instanceof ProgramError || error instanceof LimitError;
-    if (!isStudentsFault) throw error;
+    if (!isStudentsFault) {
+      // On a full disk, even our own `mkfifo` fails, and its error has no code that says why.
+      if ('command' in job.submitted) throwIfDiskIsFull(job.submitted);
+      throw error;
+    }
 
     // The caller may repeat a job that ran out of time, so that is not yet a failure to load.
     if (error instanceof LimitError && error.wasTooSlow) {
@@ -77,6 +84,14 @@ async function loadAndJudge(
       results: withReviewNote(results, error instanceof BuildError ? error.doubt : undefined),
     };
   }
+}
+
+/** A program that has exceeded its budget is graded, even if it has filled the disk. */
+function throwIfDiskIsFull({ budgetFile, folder }: ExternalProgram): void {
+  if (readExceededBudget(budgetFile) !== undefined) return;
+
+  const fullDisk = findFullDisk('run', [folder]);
+  if (fullDisk) throw fullDisk;
 }
 
 function describeLoadFailure({ submitted }: GradingJob, reason: string): string {
@@ -170,6 +185,9 @@ async function gradeProcess(
   try {
     const runner = createProcessRunner(node, program, base.job.copyForHidden);
     const { results, passed } = await runSmokeTestAndRubric({ ...base, runner }, notify);
+    // A program may catch the error of a write, and then give a wrong answer.
+    if (results.some(({ status }) => status === 'failed')) throwIfDiskIsFull(program);
+
     const crash = node instanceof ProcessNode ? node.crash : undefined;
     if (!crash) return { results, passed };
 

@@ -25,6 +25,9 @@ export async function runGradingJob(
   } catch (error) {
     // The job that judges this program will fail to load it, and report the same problem.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
+    if (error instanceof Error && 'code' in error && error.code === 'ENOSPC') {
+      return { failed: error.message, isDiskFull: true };
+    }
     if (error instanceof HostMemoryError || error instanceof ChapterCodeError) {
       return { failed: error.message, isUsageError: true };
     }

@@ -2,6 +2,13 @@
 // (a SubmittedProgram, with `files`) are bundled into the sandbox. Any other language (an
 // ExternalProgram, with a `command`) is compiled if necessary, and runs as a process.
 
+import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';
+import { findFullDisk } from '../../../lib/grader/child-process/disk-space.ts';
+import {
+  describeSignal,
+  findSignal,
+  killSignals,
+} from '../../../lib/grader/child-process/signals.ts';
 import { runCommandSync } from '../../../lib/grader/child-process/command.ts';
 import { LimitError, HostMemoryError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
@@ -16,6 +23,7 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { NotRunError } from '../intake/items.ts';
 import { describeOutdatedToolchain } from './outdated-toolchain.ts';
+import { findGoToolchain } from './toolchains.ts';
 
 export class BuildError extends ProgramError {
   /** A note for the instructor if the compiler on this computer may be too old. */
@@ -99,14 +107,14 @@ export async function loadNodeForSuite(
 }
 
 /**
- * Runs the build command, if any. Throws BuildError if it fails, LimitError on a timeout, and
- * NotRunError if it can't even start.
+ * Runs the build command, if any. Throws BuildError if it fails, LimitError if it times out or is
+ * killed, DiskFullError if it fails on a full disk, and NotRunError if it can't even start.
  */
 function compileProgram(program: ExternalProgram): void {
   const { build, folder, env, maxBuildSeconds, buildLimits, version } = program;
   if (build === undefined) return;
 
-  const { pid, status, stderr, error } = runCommandSync(build, {
+  const { pid, status, signal, stderr, error } = runCommandSync(build, {
     cwd: folder,
     env,
     encoding: 'utf8',
@@ -114,6 +122,15 @@ function compileProgram(program: ExternalProgram): void {
     timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
     killSignal: 'SIGKILL',
   });
+  if (status === 0) return;
+
+  // A build that has exceeded its budget is graded, even if it has filled the disk.
+  const exceeded = readExceededBudget(program.budgetFile);
+  if (exceeded !== undefined) throw new BuildError(exceeded, undefined);
+
+  const fullDisk = findFullDisk('build', listBuildFolders(program));
+  if (fullDisk) throw fullDisk;
+
   if (error && 'code' in error && error.code === 'ETIMEDOUT') {
     throw new LimitError(`the build timed out after ${maxBuildSeconds} s`, { wasTooSlow: true });
   }
@@ -122,7 +139,9 @@ function compileProgram(program: ExternalProgram): void {
       `The program was not run, because its build could not be started (${error.message}).`,
     );
   }
-  if (status === 0) return;
+
+  // After an `error`, such as too much output, the signal is our own.
+  if (!error) throwIfSignaled(findSignal({ exitCode: status, signalCode: signal }), stderr);
 
   if (stderr.trim() === '') {
     const reason = 'the build command failed without writing anything to standard error';
@@ -136,4 +155,24 @@ function compileProgram(program: ExternalProgram): void {
     reason + describeLimitHit(stderr, buildLimits),
     describeOutdatedToolchain(version, { during: 'build', says: stderr }),
   );
+}
+
+/** A build with its own `env` uses Go's usual cache only if that names it. */
+function listBuildFolders({ folder, env, version }: ExternalProgram): string[] {
+  if (!version?.startsWith('Go ')) return [folder];
+
+  const goCache = env ? env.GOCACHE : findGoToolchain()[1];
+  return goCache ? [folder, goCache] : [folder];
+}
+
+function throwIfSignaled(ownSignal: string | undefined, stderr: string): void {
+  // If its compiler is killed, `go` exits with 1, and prints `…/compile: signal: killed`. A build
+  // that only claims so gains nothing but a second attempt.
+  const signal = ownSignal ?? (/: signal: killed$/m.test(stderr) ? 'SIGKILL' : undefined);
+  if (signal === undefined) return;
+
+  const says = `the build ${describeSignal(signal)}`;
+  if (killSignals.includes(signal)) throw new LimitError(says, { wasTooSlow: true });
+  // After other signals, what the compiler has printed may tell more.
+  if (signal === 'SIGXCPU' || signal === 'SIGXFSZ') throw new BuildError(says, undefined);
 }

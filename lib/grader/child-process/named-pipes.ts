@@ -1,6 +1,7 @@
 // Starts a student's program, and talks to it through POSIX named pipes. The grader waits for each
 // answer without returning to its event loop, and named pipes can be read and written that way.
 
+import type { ChildProcess } from 'node:child_process';
 import { execFileSync, spawn } from 'node:child_process';
 import {
   closeSync,
@@ -17,6 +18,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { LaunchOptions, Pipes } from './pipes.ts';
 import { maxOutputBytes } from './pipes.ts';
+import { findSignal, readUncollectedStatus } from './signals.ts';
 
 /**
  * Shell code that goes before the command. It waits in the background until our end of the pipe at
@@ -28,6 +30,9 @@ const killOnClosePrefix = '(read -r line <&3; kill -9 0) >/dev/null 2>&1 & exec 
 const { O_NONBLOCK, O_RDONLY, O_RDWR } = constants;
 /** Nobody ever notifies this cell, so `Atomics.wait` on it is a plain synchronous sleep. */
 const sleepCell = new Int32Array(new SharedArrayBuffer(4));
+
+/** A process closes its output just before it ends, but a program may also close it and go on. */
+const maxMsToExit = 1000;
 
 /** The open files for one program. */
 interface Descriptors {
@@ -93,6 +98,7 @@ export class NamedPipes implements Pipes {
   private readonly input: number;
   private readonly output: number;
   private readonly errorFile: number;
+  private readonly child: ChildProcess;
 
   constructor({ command, folder, env }: LaunchOptions) {
     const { alive, input, output, errorFile, childDescriptors } = takeDescriptors();
@@ -108,6 +114,7 @@ export class NamedPipes implements Pipes {
       detached: true,
       stdio: childDescriptors,
     });
+    this.child = child;
     child.unref();
     // A program can make its own folder unusable. A failed start shows as the end of its output.
     child.on('error', () => undefined);
@@ -129,12 +136,30 @@ export class NamedPipes implements Pipes {
   }
 
   dropErrorsOver(bytes: number): void {
-    if (fstatSync(this.errorFile).size > bytes) ftruncateSync(this.errorFile);
+    if (this.countErrorBytes() > bytes) ftruncateSync(this.errorFile);
+  }
+
+  countErrorBytes(): number {
+    return fstatSync(this.errorFile).size;
+  }
+
+  waitForSignal(): string | undefined {
+    const { pid, exitCode, signalCode } = this.child;
+    if (exitCode !== null || signalCode !== null) return findSignal(this.child);
+    if (pid === undefined) return undefined;
+
+    const deadline = performance.now() + maxMsToExit;
+    while (performance.now() < deadline) {
+      const status = readUncollectedStatus(pid);
+      if (status !== 'running') return status && findSignal(status);
+      this.wait(0.2);
+    }
+    return undefined;
   }
 
   errors(): string {
     const bytes = Buffer.allocUnsafe(maxOutputBytes);
-    const start = Math.max(0, fstatSync(this.errorFile).size - maxOutputBytes);
+    const start = Math.max(0, this.countErrorBytes() - maxOutputBytes);
     return bytes.toString('utf8', 0, readSync(this.errorFile, bytes, 0, maxOutputBytes, start));
   }
 

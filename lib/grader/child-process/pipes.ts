@@ -22,7 +22,7 @@ export interface SystemLimits {
 /** The size limit of a program's answer, and of what is kept of its standard error. */
 export const maxOutputBytes = 400_000;
 
-/** Only `wait` blocks, so that a program that hangs can be stopped. */
+/** Only the waits block, and not for long, so that a program that hangs can be stopped. */
 export interface Pipes {
   /** Writes from offset `start`. Returns the number of bytes, or undefined if the pipe is full. */
   write(bytes: Buffer, start: number): number | undefined;
@@ -37,6 +37,10 @@ export interface Pipes {
   errors(): string;
   /** Discards the stored standard error if it has more than this many bytes. */
   dropErrorsOver(bytes: number): void;
+  /** The size of the stored standard error. Pipes that keep only its end don't have this. */
+  countErrorBytes?(): number;
+  /** Once the output has ended, returns the signal that ended the program, if that is known. */
+  waitForSignal?(): string | undefined;
   /** Ends the program, and every process that it has started. */
   stop(): void;
 }

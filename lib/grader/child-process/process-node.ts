@@ -12,12 +12,17 @@ import { describeEffect, formatValue } from '../../trace/format-values.ts';
 import { ContractError, LimitError, maxStepsOutOfMemory } from '../../student-code/errors.ts';
 import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
 import { isObject, JsonNode, encodeNodeRequest } from '../../student-code/json-node.ts';
+import { readExceededBudget } from './budget-file.ts';
+import type { DiskFullError } from './disk-space.ts';
+import { findFullDisk } from './disk-space.ts';
 import type { LaunchOptions, SystemLimits } from './pipes.ts';
 import {
   spawnWithPipes,
   isOutOfMemory,
   ProgramProcess,
+  ProgramCrashed,
   ProgramEnded,
+  ProgramKilled,
   truncateOutput,
   StrayOutput,
   TooSlow,
@@ -39,6 +44,11 @@ export interface ExternalProgram extends LaunchOptions {
   readonly version?: string | undefined;
   /** The name of the file that was handed in, for messages, if it is known. */
   readonly file?: string;
+  /**
+   * If this file exists when a process or the build fails, the program has exceeded a budget, and
+   * the file's text tells the student so. It must be written before the program is stopped.
+   */
+  readonly budgetFile?: string;
 }
 
 /**
@@ -84,6 +94,8 @@ export class ProcessNode extends JsonNode {
    * Set once the program has broken the protocol or crashed at a start. Later requests throw it.
    */
   private contractError: ContractError | undefined;
+  /** Set if the disk was full when the program failed. */
+  private fullDisk: DiskFullError | undefined;
 
   constructor(
     program: ExternalProgram,
@@ -102,6 +114,10 @@ export class ProcessNode extends JsonNode {
 
   override get isCareful(): boolean {
     return this.requests < carefulRequests;
+  }
+
+  override throwIfDiskWasFull(): void {
+    if (this.fullDisk) throw this.fullDisk;
   }
 
   override stop(): void {
@@ -167,6 +183,7 @@ export class ProcessNode extends JsonNode {
    * crash at a start, becomes the `contractError`, which also fails all later requests.
    */
   private recordFailure(error: unknown, isInit: boolean): Error {
+    if (error instanceof ProgramKilled) this.wasKilled = true;
     if (error instanceof ProgramEnded) {
       this.crash ??= {
         during: isInit ? 'start' : 'step',
@@ -223,6 +240,9 @@ export class ProcessNode extends JsonNode {
       }
       return answer;
     } catch (error) {
+      // This comes first, because stopping the process frees the space of its standard error.
+      this.throwIfOutOfResources();
+
       if (error instanceof ProgramEnded) {
         // A restart loop runs the program again in the same process. Any other process is replaced.
         const isRunningAgain = process.startOver();
@@ -239,6 +259,16 @@ export class ProcessNode extends JsonNode {
     }
   }
 
+  /** Throws if an exceeded budget or a full disk explains why the program has just failed. */
+  private throwIfOutOfResources(): void {
+    // A program that has exceeded its budget is graded, even if it has filled the disk.
+    const exceeded = readExceededBudget(this.program.budgetFile);
+    if (exceeded !== undefined) throw new ProtocolViolation(exceeded);
+
+    this.fullDisk ??= findFullDisk('run', [this.program.folder]);
+    this.throwIfDiskWasFull();
+  }
+
   private parseAnswer(line: string): NodeAnswer {
     const problem = () =>
       `expected {"state": …, "effects": […]}, but the program printed: ${truncateOutput(line)}`;
@@ -253,26 +283,36 @@ export class ProcessNode extends JsonNode {
 
   /** Throws unless the verifier gives the same answer to the request. */
   private verifyAnswer(answer: NodeAnswer, request: string, isInit: boolean): void {
-    let difference: string | undefined;
-    try {
-      const second = this.askProcess(verifierName, request, isInit);
-      difference = describeDifference(answer, second);
-      if (difference !== undefined && toOrderlessText(answer) === toOrderlessText(second)) {
-        throw new ProtocolViolation(
-          `two copies of the program got the same request, but returned a list in different orders: ${difference}. ` +
-            'If you build the list from a set or a map, sort the list.',
-        );
-      }
-    } catch (error) {
-      if (!(error instanceof ProgramEnded)) throw error;
-      difference = `the second copy failed (${error.message})`;
-    }
-
+    const second = this.askVerifier(request, isInit);
+    const difference = describeDifference(answer, second);
     if (difference === undefined) return;
+
+    if (toOrderlessText(answer) === toOrderlessText(second)) {
+      throw new ProtocolViolation(
+        `two copies of the program got the same request, but returned a list in different orders: ${difference}. ` +
+          'If you build the list from a set or a map, sort the list.',
+      );
+    }
     throw new ProtocolViolation(
       `two copies of the program got the same request, but behaved differently: ${difference}. ` +
         'An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map.',
     );
+  }
+
+  /**
+   * The verifier lives longest, so it is often the first to crash from a leak. Its crash counts
+   * like any other, but the student needs to know that the request alone won't reproduce it.
+   */
+  private askVerifier(request: string, isInit: boolean): NodeAnswer {
+    try {
+      return this.askProcess(verifierName, request, isInit);
+    } catch (error) {
+      if (!(error instanceof ProgramCrashed)) throw error;
+      throw new ProgramCrashed(
+        `${error.message}; another process answered the same request, so check what the program keeps between requests`,
+        error.locations,
+      );
+    }
   }
 
   private takeSpare(): ProgramProcess {

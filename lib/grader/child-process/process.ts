@@ -10,6 +10,7 @@ import type { LaunchOptions, Pipes, SystemLimits } from './pipes.ts';
 import { maxOutputBytes } from './pipes.ts';
 import { parseCrash } from '../../student-code/stack-locations.ts';
 import { RelayedPipes } from './relayed-pipes.ts';
+import { describeSignal, killSignals } from './signals.ts';
 import { restartLoopMarker } from './start-over.ts';
 
 /** Starts a program in the fastest way that this system has. */
@@ -18,6 +19,12 @@ export const spawnWithPipes = (launch: LaunchOptions): Pipes =>
 
 /** A message quotes at most this many characters of a program's output. */
 const shownCharacters = 200;
+
+/**
+ * What a program may print to standard error for one request. Standard error is a file, and this is
+ * below a confined program's limit on files, at which it could no longer say why it fails.
+ */
+const maxErrorMegabytes = 20;
 
 const newline = 10;
 const carriageReturn = 13;
@@ -45,6 +52,12 @@ export class TooSlow extends ProtocolViolation {}
 /** The program ended, or closed its output, before it answered. */
 export class ProgramEnded extends ThrownError {}
 
+/** The program ended, and its standard error says why. */
+export class ProgramCrashed extends ProgramEnded {}
+
+/** The program was killed, which may be no fault of its own. */
+export class ProgramKilled extends ProgramEnded {}
+
 export class ProgramProcess {
   private readonly pipes: Pipes;
   private readonly launch: LaunchOptions;
@@ -54,6 +67,7 @@ export class ProgramProcess {
    */
   private readonly isRestartLoop: boolean;
   private hasReadRestartMarker = false;
+  private hasAnswered = false;
 
   constructor(launch: LaunchOptions, connect = spawnWithPipes, isRestartLoop = false) {
     this.isRestartLoop = isRestartLoop;
@@ -80,14 +94,19 @@ export class ProgramProcess {
 
     this.write(Buffer.from(`${line}\n`), backoff);
     const length = this.read(backoff);
+    this.throwIfErrorsFlood();
+
     const hasSeveralLines = readBuffer.indexOf(newline) < length - 1;
     if (hasSeveralLines) {
-      const lines = readBuffer.subarray(0, length).filter((byte) => byte === newline).length;
+      // The last line counts whether or not it has ended.
+      const lines =
+        readBuffer.subarray(0, length - 1).filter((byte) => byte === newline).length + 1;
       throw new StrayOutput(
         `expected one line, but the program printed ${lines}: ${formatStrayOutput(length)}`,
       );
     }
 
+    this.hasAnswered = true;
     const lineEndingBytes = readBuffer[length - 2] === carriageReturn ? 2 : 1;
     return readBuffer.toString('utf8', 0, length - lineEndingBytes);
   }
@@ -120,7 +139,7 @@ export class ProgramProcess {
     let written = 0;
     while (written < line.length) {
       const count = this.pipes.write(line, written);
-      if (count === undefined) backoff.pause();
+      if (count === undefined) this.pause(backoff, 0);
       else written += count;
     }
   }
@@ -139,31 +158,87 @@ export class ProgramProcess {
     return this.hasReadRestartMarker ? count - 1 : count;
   }
 
-  /** Reads up to the end of a line. Returns the number of bytes. */
+  /**
+   * Reads until a line has ended. Returns the number of bytes, including any that came after that
+   * line, such as a prompt for the next request.
+   */
   private read(backoff: Backoff): number {
     let length = 0;
-    while (length === 0 || readBuffer[length - 1] !== newline) {
+    while (length === 0 || !readBuffer.subarray(0, length).includes(newline)) {
       if (length === maxOutputBytes) {
         throw new AnswerTooLong(`the program printed more than ${maxOutputBytes} bytes`);
       }
 
       const count = this.readSome(length);
-      if (count === 0) throw this.explainEnd();
-      if (count === undefined) backoff.pause();
+      if (count === 0) {
+        this.throwIfErrorsFlood();
+        throw this.explainEnd();
+      }
+      if (count === undefined) this.pause(backoff, length);
       else length += count;
     }
     return length;
   }
 
-  /** Why the program has ended, according to its standard error. */
+  /** Waits a little for the program, which has printed `length` bytes of its answer so far. */
+  private pause(backoff: Backoff, length: number): void {
+    if (backoff.isOver()) {
+      throw new TooSlow(
+        `the program did not print a line within ${backoff.seconds} s; ${this.describeSilence(length)}`,
+      );
+    }
+
+    const hasSlept = backoff.pause();
+    if (hasSlept) this.throwIfErrorsFlood();
+  }
+
+  /** Names the likely reasons why no answer has come. */
+  private describeSilence(length: number): string {
+    if (length > 0) {
+      const output = truncateOutput(readBuffer.toString('utf8', 0, length));
+      return `it printed \`${output}\` without a newline. Does it end each answer with one, and flush it?`;
+    }
+    if (this.hasAnswered) {
+      return 'it answered earlier requests, so does this step sleep, loop forever, or not flush its output?';
+    }
+    return 'does it flush its output? If so, does it sleep, loop forever, or wait for the end of its input, as `readlines()` does?';
+  }
+
+  private throwIfErrorsFlood(): void {
+    const errorBytes = this.pipes.countErrorBytes?.() ?? 0;
+    if (errorBytes <= maxErrorMegabytes * 1_000_000) return;
+
+    throw new ProtocolViolation(
+      `the program printed more than ${maxErrorMegabytes} MB to standard error for one request; does it print in an endless loop?`,
+    );
+  }
+
+  /** Why the program has ended, according to its signal and its standard error. */
   private explainEnd(): ProgramEnded {
+    // A restart loop that has printed its marker is still running.
+    const signal = this.hasReadRestartMarker ? undefined : this.pipes.waitForSignal?.();
+    if (signal !== undefined && killSignals.includes(signal)) {
+      return new ProgramKilled(`the program ${describeSignal(signal)}`, []);
+    }
+
+    // A program that aborts has usually said why. After any other signal, the last line of standard
+    // error is just what the program happened to log.
     const { says, frames } = parseCrash(this.pipes.errors().replaceAll('\r\n', '\n'));
+    const hasSaidWhy = says !== '' && (signal === 'SIGABRT' || signal === 'SIGINT');
+    if (signal !== undefined && !hasSaidWhy) {
+      return new ProgramEnded(`the program ${describeSignal(signal)}`, []);
+    }
+
+    if (says === '') {
+      return new ProgramEnded(
+        'the program exited or closed its standard output; it must keep answering requests until its input is closed',
+        [],
+      );
+    }
+
     const { folder, limits } = this.launch;
-    const message =
-      says === ''
-        ? 'the program exited or closed its standard output'
-        : says.slice(0, shownCharacters) + describeLimitHit(says, limits);
-    return new ProgramEnded(message, selectFramesInFolder(folder, frames));
+    const message = says.slice(0, shownCharacters) + describeLimitHit(says, limits);
+    return new ProgramCrashed(message, selectFramesInFolder(folder, frames));
   }
 }
 
@@ -185,12 +260,10 @@ export function describeLimitHit(errors: string, limits: SystemLimits | undefine
     : '';
 }
 
-/**
- * Paces the polling for one answer, with ever longer sleeps, and throws TooSlow at the deadline.
- */
+/** Paces the polling for one answer, with ever longer sleeps. */
 class Backoff {
   private readonly start = performance.now();
-  private readonly seconds: number;
+  readonly seconds: number;
   private readonly pipes: Pipes;
 
   constructor(seconds: number, pipes: Pipes) {
@@ -198,16 +271,19 @@ class Backoff {
     this.seconds = seconds;
   }
 
-  pause(): void {
-    const waitedMs = performance.now() - this.start;
-    if (waitedMs > 1000 * this.seconds) {
-      throw new TooSlow(
-        `the program did not print a line within ${this.seconds} s; does it flush its output?`,
-      );
-    }
+  isOver(): boolean {
+    return performance.now() - this.start > 1000 * this.seconds;
+  }
+
+  /** Returns whether it has slept. */
+  pause(): boolean {
     // Most answers come faster than a thread can fall asleep and wake up, so we spin for 0.3 ms.
     // After that, each sleep is 5% of the time waited so far.
-    if (waitedMs > 0.3) this.pipes.wait(waitedMs / 20);
+    const waitedMs = performance.now() - this.start;
+    if (waitedMs <= 0.3) return false;
+
+    this.pipes.wait(waitedMs / 20);
+    return true;
   }
 }
 

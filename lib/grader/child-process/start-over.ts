@@ -19,11 +19,13 @@ export const buildPythonRestartLoop = (python: string, file: string): string =>
 
 /**
  * The loop for a compiled program, which a shell starts much faster than Node.js can. The inner
- * `while` skips lines up to the marker, and exits if the input ends first.
+ * `while` skips lines up to the marker, and exits if the input ends first. After a signal, the
+ * loop ends with the program's status, so that the grader learns which signal it was.
  */
 export const buildShellRestartLoop = (command: string): string => `while :; do
   (${command}
   )
+  ended=$?; [ $ended -gt 128 ] && exit $ended
   printf '${restartLoopMarker}'
   while read -r line || exit; [ "$line" != '${restartLoopMarker}' ]; do :; done
 done`;

@@ -75,10 +75,10 @@ test(
   },
 );
 
-test('a compiler that is killed gets no note about the Go version', { skip }, async (t) => {
-  const notes = await gradeWithGo('1.19.8', 'compile: signal: killed');
+test('a compiler that crashes gets no note about the Go version', { skip }, async (t) => {
+  const notes = await gradeWithGo('1.19.8', 'compile: signal: aborted');
 
-  t.equal(notes, 'The submission cannot be loaded: compile: signal: killed.');
+  t.equal(notes, 'The submission cannot be loaded: compile: signal: aborted.');
 });
 
 longTest('a SyntaxError gets a note about the Python version, however new', { skip }, async (t) => {

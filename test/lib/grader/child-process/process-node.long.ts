@@ -8,7 +8,12 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { ContractError } from '../../../../lib/student-code/errors.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
-import { spawnWithPipes } from '../../../../lib/grader/child-process/process.ts';
+import {
+  ProgramKilled,
+  ProgramProcess,
+  spawnWithPipes,
+} from '../../../../lib/grader/child-process/process.ts';
+import { buildShellRestartLoop } from '../../../../lib/grader/child-process/start-over.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const folder = createFolderWith({});
@@ -81,6 +86,23 @@ test('a program that breaks the protocol gets a ContractError that says what it 
       message: /did not print a line within 0.3 s/,
     },
     {
+      what: 'reading all input before answering',
+      command: `cat >/dev/null; ${answer(1)}`,
+      limits: impatient,
+      message: /sleep, loop forever, or wait for the end of its input/,
+    },
+    {
+      what: 'a prompt before each request',
+      command: forEachLine(`${answer(1)}; printf 'request> '`, "printf 'request> '"),
+      // "standard output is only for answers, …, but the program printed: request> {"state": …"
+      message: /only for answers.*request>/,
+    },
+    {
+      what: 'far too much on standard error',
+      command: forEachLine('yes waiting | head -c 21000000 >&2; exit 1'),
+      message: /more than 20 MB to standard error for one request/,
+    },
+    {
       what: 'a closed output',
       command: 'exec >&-; sleep 5',
       message: /the program exited or closed its standard output/,
@@ -151,6 +173,34 @@ test('a crash fails only its own step, and the next step works', (t) => {
     /^Error: KeyError: bad$/,
   );
   t.deepEqual(node.step(state, timeout), { state, effects: [] });
+  t.end();
+});
+
+test('a crash of the second process is reported as that crash', (t) => {
+  // Only the first `mkdir` succeeds, so the second process crashes.
+  const crashIfSecond = 'mkdir first 2>/dev/null || { echo MemoryError >&2; exit 1; }';
+
+  const error = runAndCatch(forEachLine(`${crashIfSecond}; ${answer(1)}`));
+
+  t.match(String(error), /^Error: MemoryError; another process answered the same request/);
+  t.end();
+});
+
+const needsLinux = { skip: process.platform !== 'linux' };
+
+test('a fatal signal is named instead of the last line of the log', needsLinux, (t) => {
+  const error = runAndCatch(forEachLine('ulimit -c 0; echo waiting >&2; kill -SEGV $$'));
+
+  t.equal(String(error), 'Error: the program crashed (SIGSEGV)');
+  t.end();
+});
+
+test('a program that is killed in a restart loop counts as killed', needsLinux, (t) => {
+  const command = buildShellRestartLoop("exec sh -c 'read -r line; kill -KILL $$'");
+  const running = new ProgramProcess({ command, folder }, spawnWithPipes, true);
+  t.teardown(() => running.stop());
+
+  t.throws(() => running.ask('{}', 600), ProgramKilled);
   t.end();
 });
 
