@@ -25,6 +25,8 @@ export interface LocatedFile {
   readonly enclosingFolders: readonly IntakeFolder[];
   /** Its path from the top of the submission, such as `['work.zip', 'src', 'raft.ts']`. */
   readonly path: readonly string[];
+  /** Whether the user named this very file, so that its folder need not be one student's. */
+  readonly isPassedAlone?: boolean;
 }
 
 export interface SubmissionContents {

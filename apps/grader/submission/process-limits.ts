@@ -67,6 +67,7 @@ export async function confineProgram(
   found: LocatedFile,
   name: string,
   sandbox: Sandbox | undefined,
+  privatePaths: readonly string[] = [],
 ): Promise<ConfinedProgram> {
   const isGo = languageOf(found.file.name) === 'Go';
   // Python has no folders to report, so `goCache` and `goRoot` stay empty for it.

@@ -29,7 +29,7 @@ import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { confineProgram } from './process-limits.ts';
 import type { Sandboxing, SandboxPolicy } from './sandbox-policy.ts';
-import { chooseSandbox } from './sandbox-policy.ts';
+import { buildSandbox, chooseSandbox } from './sandbox-policy.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import { assertNotTied } from '../intake/choose-file.ts';
 import {
@@ -189,7 +189,8 @@ async function openSourceFile(
   const isPythonOrGo = language === 'Python' || language === 'Go';
 
   if (scope.isCapstone || (isPythonOrGo && asksForFullRaft(scope))) {
-    const found = { file, enclosingFolders: openIfFolder(folder), path: [file.name] };
+    const enclosingFolders = openIfFolder(folder);
+    const found = { file, enclosingFolders, path: [file.name], isPassedAlone: true };
     const contents = { files: [], problems: [] };
     return buildFromFile(found, { title, contents, scope, formatPath });
   }
@@ -401,7 +402,7 @@ async function buildFromFile(
 
   const name = sanitizeLine(formatPath(found.path));
   const sandbox = chooseSandbox(scope, name, intakeNotes);
-  const openCopy = () => confineProgram(found, name, sandbox);
+  const openCopy = () => confineProgram(found, name, sandbox, buildSandbox(scope).hiddenPaths);
   const sandboxing = sandbox && { sandbox, openCopy };
 
   const { program, close } = await openCopy();
