@@ -209,7 +209,7 @@ function listDistinctNotes(tests: readonly TestResult[]): string[] {
   return [...new Set(tests.flatMap((test) => test.notes ?? []))];
 }
 
-/** Builds the options for grading a capstone on its author's computer, which needs no sandbox. */
+/** Builds the options with which `watch` and `progress` grade a capstone, without a sandbox. */
 export const buildLocalCapstoneGrading = async (
   stages: readonly Assignment[],
   workers: Workers,

@@ -5,11 +5,13 @@
 // Read the rest in this order:
 // 1. grade-choice.ts decides what the arguments name.
 // 2. run-grade.ts grades that, and writes the result. first-crash.ts reports a crash meanwhile.
+//    older-result.ts keeps an earlier result from passing for the new one.
 // 3. capstone.ts words the result for the capstone, the Raft that a student writes from scratch.
 // 4. test.ts is the `test` command. Its helpers are test-trace.ts, test-suites.ts, and
 //    used-by-path.ts.
 // 5. own-chapter.ts decides when the two commands load a chapter that an instructor has written.
 
+import type { Command } from 'commander';
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
 import { listEditedRuleFiles } from '../../../lib/chapter/edited-rules.ts';
@@ -17,6 +19,7 @@ import { isPlatformFormat, reportFormatNames } from '../../../lib/grader/report/
 import { parseSeedFlag, createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
+import { removeOlderResult } from './older-result.ts';
 import type { RawGradeFlags } from './run-grade.ts';
 
 export const allowUnsandboxedHelp =
@@ -26,7 +29,22 @@ export const allowUnsandboxedHelp =
  * The command passes its result to `onOutcome`. It starts and stops worker threads of its own,
  * unless the caller lends it `sharedWorkers`.
  */
-export const createGradeCommand = (
+export function createGradeCommand(
+  onOutcome: (outcome: GradingOutcome) => void,
+  sharedWorkers?: Workers,
+): Command {
+  const grade = declareGradeCommand(onOutcome, sharedWorkers);
+
+  // Commander has no hook that runs before it rejects a flag.
+  const parseAndRun = grade.parseAsync.bind(grade);
+  grade.parseAsync = async (args = [], options) => {
+    removeOlderResult(args);
+    return parseAndRun(args, options);
+  };
+  return grade;
+}
+
+const declareGradeCommand = (
   onOutcome: (outcome: GradingOutcome) => void,
   sharedWorkers?: Workers,
 ) =>

@@ -1,7 +1,7 @@
 // Does the work of the `grade` command: grades what the arguments name, and writes the result in
-// the format that a course's platform reads. There are four modes: our reference solution, the
-// user's capstone (a Raft written from scratch), a class, and one submission. A "course" holds a
-// teacher's seed, points, and tests. The "runs folder" gets the failing runs and an HTML report.
+// the format that a course's platform reads. There are three modes: our reference solution, a
+// class, and one submission, which may be the user's own. A "course" holds a teacher's seed,
+// points, and tests. The "runs folder" gets the failing runs and an HTML report.
 
 import { accessSync, appendFileSync, constants, existsSync, rmSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -15,7 +15,7 @@ import { formatTextReport } from '../../../lib/grader/report/text.ts';
 import { isStream, writeAtomically } from '../../../lib/trace/files.ts';
 import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
-import { isPassed, redactHiddenTests } from '../../../lib/grader/report/report.ts';
+import { formatNotFinal, isPassed, redactHiddenTests } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { formatCommand } from '../../../lib/terminal/format-command.ts';
 import type { GradeChoice } from './grade-choice.ts';
@@ -26,7 +26,12 @@ import { capstoneName, requireCapstoneFolder, formatCapstoneReport } from './cap
 import { createFirstCrashPrinter } from './first-crash.ts';
 import { refuseHandoutWithoutChapter } from './own-chapter.ts';
 import { parseFeatureList } from '../common/choose-chapter.ts';
-import { gradeAndCloseSubmission, gradeCapstoneStages } from '../../grader/capstone.ts';
+import {
+  chooseBestLanguage,
+  gradeAndCloseSubmission,
+  gradeDespiteDoubt,
+  requireCapstoneFile,
+} from '../../grader/capstone.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import { gradeAll } from '../../grader/gradebook/grade-all.ts';
 import type { Course } from '../../grader/course/course.ts';
@@ -36,7 +41,11 @@ import {
   courseSettingsFile,
 } from '../../grader/course/course.ts';
 import { withDownloads } from '../../grader/gradebook/downloads.ts';
-import { SubmissionRefusedError, NotRunError } from '../../grader/intake/items.ts';
+import {
+  NeedsRepairError,
+  NotRunError,
+  SubmissionRefusedError,
+} from '../../grader/intake/items.ts';
 import { buildReferenceSubmission } from '../../grader/submission/reference-solution.ts';
 import type { ProgramCommands, ProgramFlags } from '../../grader/submission/programs.ts';
 import { parseProgramCommands, openProgramAtPath } from '../../grader/submission/programs.ts';
@@ -56,6 +65,7 @@ import { findDebuggableFile } from '../../grader/submission/single-file.ts';
 import {
   emptySubmission,
   formatSubmissionPath,
+  openCapstoneInFolder,
   openSubmissionAtPath,
 } from '../../grader/submission/submissions.ts';
 import type { GradingScope, Submission } from '../../grader/submission/submissions.ts';
@@ -105,12 +115,11 @@ async function gradeChoice(
   if (choice.warning) console.error(choice.warning);
   for (const assignment of choice.asked.chapters) assertOwnChapterFits(assignment, flags);
   if (flags.solution) return gradeSolution(choice, flags, workers);
-  if (choice.isLocalCapstone) return gradeLocalCapstone(choice, flags, workers);
 
-  if (choice.path !== undefined) rejectOverlookedCourse(flags);
-  const path = choice.path ?? requireDefaultPath(choice.asked, flags);
+  if (choice.path !== undefined && !choice.isLocalCapstone) rejectOverlookedCourse(flags);
   const commands = parseProgramCommands(flags, choice.asked);
-  const asked = { ...choice.asked, ...chooseSandboxPolicy([path, ...choice.laterPaths], flags) };
+  const path = choosePath(choice, flags);
+  const asked = { ...choice.asked, ...chooseSandboxPolicy(path, choice, flags) };
   if (commands && asked.sandboxesCommands) assertCommandsFitSandbox(commands, asked);
 
   const grade = flags.all ? gradeClass : gradeOneSubmission;
@@ -135,19 +144,28 @@ function assertOwnChapterFits({ name, own }: Assignment, { format, all, solution
   }
 }
 
-function chooseSandboxPolicy(paths: readonly string[], flags: Flags): SandboxPolicy {
-  const { all, course, out, runs, exec, allowUnsandboxed } = flags;
+/** With `--course`, the user may be a teacher who has entered a student's project. */
+const isUsersOwnCapstone = ({ isLocalCapstone }: GradeChoice, { course }: Flags) =>
+  isLocalCapstone && course === undefined;
+
+function chooseSandboxPolicy(path: string, choice: GradeChoice, flags: Flags): SandboxPolicy {
+  const { all, course, out, exec, allowUnsandboxed } = flags;
 
   // Without `--all`, the work and the results of classmates may lie beside this student's.
-  const work = all ? paths : paths.flatMap(withSurroundings);
-  const results = all ? out : dirname(defaultRunsFolder(flags));
-  const privatePaths = [...work, results, resolveInProject('graded'), course, runs];
+  const work = all ? [path, ...choice.laterPaths] : withSurroundings(path);
+  const resultsFolder = all ? undefined : dirname(defaultRunsFolder(flags));
+  // The folder of the results may be the program's own, so each result is named, too.
+  const result = out === undefined || isStream(out) ? undefined : out;
+  const runsFolder = all ? undefined : (flags.runs ?? defaultRunsFolder(flags));
+  const results = [resultsFolder, result, runsFolder, resolveInProject('graded')];
 
   // Without these two flags, `--exec` is how students start their own programs.
   const isTeachers = all === true || course !== undefined;
   return {
-    privatePaths: privatePaths.filter((path) => path !== undefined),
+    privatePaths: [...work, ...results, course].filter((each) => each !== undefined),
+    gradersFolders: [course, runsFolder].filter((each) => each !== undefined),
     sandboxesCommands: exec !== undefined && isTeachers && !allowUnsandboxed,
+    isUsersOwn: isUsersOwnCapstone(choice, flags),
   };
 }
 
@@ -157,9 +175,19 @@ interface Target {
   readonly commands: ProgramCommands | undefined;
 }
 
+function choosePath({ path, asked, isLocalCapstone }: GradeChoice, flags: Flags): string {
+  if (!isLocalCapstone) return path ?? requireDefaultPath(asked, flags);
+  if (path === undefined) return requireCapstoneFolder();
+
+  // With `--exec`, a file of the capstone stands for its folder.
+  return flags.exec !== undefined && !isFolder(path) ? dirname(path) : path;
+}
+
+const isFolder = (path: string) => statSync(path).isDirectory();
+
 /** Returns what to grade if the arguments name no path. */
 function requireDefaultPath(scope: GradingScope, flags: Flags): string {
-  // `gradeChoice` has dealt with the user's own capstone, so this one is a class's (`--all`).
+  // `choosePath` has dealt with the project's capstone, so this one is a class's (`--all`).
   if (scope.isCapstone) {
     throw new UsageError(
       '`--all` needs the submissions to grade. Pass their folder or zip file as an argument.',
@@ -211,98 +239,116 @@ async function gradeOneSubmission(
   workers: Workers,
 ): Promise<GradingOutcome> {
   const { path, commands } = target;
-  const { asked } = choice;
-  const runsFolder = flags.runs ?? defaultRunsFolder(flags);
+  const { asked, isLocalCapstone } = choice;
+  const runsFolder =
+    flags.runs ?? join(defaultRunsFolder(flags), isLocalCapstone ? capstoneName : '');
   assertOutputsReplaceable(flags, runsFolder, [path]);
 
+  const ownFile = findFileSavedLast(target, choice, flags);
   const scratchFolder = join(runsFolder, '.unpacked');
-  const removeScratchFolder = () => rmSync(scratchFolder, { recursive: true, force: true });
-  const open = () => openSubmission(target, asked, flags, scratchFolder);
-  if (asked.sandboxesCommands) {
-    assertIsNotCourse(path, flags.course);
-    for (const { own } of asked.chapters) assertIsNotCourse(path, own?.folder);
-    await assertSomeProgramStarts([open]).finally(removeScratchFolder);
-  }
+  const open = () => openSubmission({ ...target, ownFile }, choice, flags, scratchFolder);
 
-  const submission = await open();
-  const course = await loadCourseAndWarn(flags, submission.chapters);
-  assertOutputsWritable(flags, runsFolder);
+  let submission: Submission | undefined;
+  try {
+    if (asked.sandboxesCommands) {
+      assertIsNotCourse(path, flags.course);
+      for (const { own } of asked.chapters) assertIsNotCourse(path, own?.folder);
+      await assertSomeProgramStarts([open]);
+    }
 
-  // `program` is the file for the debugger command that is printed with a failing run.
-  const program = isForTerminal(flags) ? findDebuggableFile(path, submission, flags) : undefined;
-  // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
-  const isSandboxed = commands ? asked.sandboxesCommands === true : !flags.allowUnsandboxed;
-  const asksFirst = choice.path !== undefined && isSandboxed;
-  // A student who checks their own project means the assigned files, whatever drafts lie nearby.
-  const isOwnCheck = choice.path === undefined && isForTerminal(flags);
-  const graded = isOwnCheck ? { ...submission, rivals: [] } : submission;
-  const report = await gradeAndCloseSubmission(graded, asked, {
-    course,
+    submission = await open();
+    const course = await loadCourseAndWarn(flags, submission.chapters);
+    assertOutputsWritable(flags, runsFolder);
+
     // A program that `--exec` starts has its own processes and its own limits, and needs no thread.
-    workers: commands ? new Workers(0) : workers,
-    seed: chooseSeed(course),
-    skipTypes: flags.skipTypes ?? false,
-    runs: { folder: runsFolder, program, asksFirst },
-    ...(isForTerminal(flags) && createFirstCrashPrinter()),
-    hasSpareThread: workers.size > 1,
-  }).finally(removeScratchFolder);
+    const grading = {
+      course,
+      workers: commands ? new Workers(0) : workers,
+      seed: chooseSeed(course),
+    };
+    submission = await chooseBestLanguage(submission, asked, grading);
 
-  // `isForAuthor` means `grade capstone FILE`, whose report says what to do next.
-  return publishReport(report, flags, runsFolder, (color) =>
-    choice.isForAuthor && report.error === undefined
-      ? formatCapstoneReport(asked.chapters, report, color)
-      : formatTextReport(redactHiddenTests(report), { color }),
-  );
+    // `program` is the file for the debugger command that is printed with a failing run.
+    const program = isForTerminal(flags)
+      ? findDebuggableFile(ownFile ?? path, submission, flags)
+      : undefined;
+    // A student who checks their own project means the assigned files, whatever drafts lie nearby.
+    const isOwnCheck = choice.path === undefined && !isLocalCapstone && isForTerminal(flags);
+    const graded = isOwnCheck ? { ...submission, rivals: [] } : submission;
+    const { report, doubt } = await gradeDespiteDoubt(graded, asked, {
+      ...grading,
+      skipTypes: flags.skipTypes ?? false,
+      runs: { folder: runsFolder, program, asksFirst: shouldDebuggerAsk(choice, flags) },
+      ...(isForTerminal(flags) && createFirstCrashPrinter()),
+      hasSpareThread: workers.size > 1,
+    });
+    if (doubt && !awaitsResult(flags)) throw doubt;
+
+    // The report of `grade capstone` says what to do next.
+    const result = doubt ? { ...report, notFinal: doubt.advice } : report;
+    const isForAuthor = choice.isForAuthor || isLocalCapstone;
+    return publishReport(result, flags, runsFolder, (color) =>
+      isForAuthor && result.error === undefined
+        ? formatCapstoneReport(asked.chapters, result, color)
+        : formatTextReport(redactHiddenTests(result), { color }),
+    );
+  } finally {
+    await submission?.close?.();
+    rmSync(scratchFolder, { recursive: true, force: true });
+  }
 }
 
-async function openSubmission(
+/**
+ * At home, the capstone's file that was saved last counts. A platform has a fresh checkout or
+ * upload, whose times mean nothing.
+ */
+function findFileSavedLast(
   { path, commands }: Target,
-  scope: GradingScope,
+  choice: GradeChoice,
+  flags: Flags,
+): string | undefined {
+  const isAtHome = isUsersOwnCapstone(choice, flags) && !isPlatformFormat(flags.format);
+  return isAtHome && !commands && isFolder(path) ? requireCapstoneFile(path) : undefined;
+}
+
+/** The debugger asks before it runs somebody else's code outside the sandbox. */
+function shouldDebuggerAsk(choice: GradeChoice, flags: Flags): boolean {
+  if (isUsersOwnCapstone(choice, flags)) return false;
+  if (choice.path === undefined && !choice.isLocalCapstone) return false;
+
+  if (flags.exec !== undefined) return choice.asked.sandboxesCommands === true;
+  return !flags.allowUnsandboxed;
+}
+
+/** Whether a platform may be waiting, which would show a student no error message of ours. */
+const awaitsResult = ({ out, format }: Flags) => out !== undefined || isPlatformFormat(format);
+
+/** `ownFile` is the main file in the folder at `path`, if that is already chosen. */
+async function openSubmission(
+  { path, commands, ownFile }: Target & { readonly ownFile: string | undefined },
+  { asked, isLocalCapstone }: GradeChoice,
   flags: Flags,
   scratchFolder: string,
 ): Promise<Submission> {
-  const opening = commands
-    ? openProgramAtPath(path, scope, commands, scratchFolder)
-    : openSubmissionAtPath(path, scope);
+  const scope = { ...asked, skipsDoubtfulChapters: awaitsResult(flags) };
+  try {
+    if (ownFile !== undefined) return await openCapstoneInFolder(ownFile, scope);
+    if (!commands) return await openSubmissionAtPath(path, scope);
 
-  return opening.catch((error: unknown) => {
-    if (!(error instanceof SubmissionRefusedError)) throw error;
-    // This refusal is not the student's mistake, so it must not look like zero points.
+    const submission = await openProgramAtPath(path, scope, commands, scratchFolder);
+    return isLocalCapstone ? { ...submission, title: commands.command } : submission;
+  } catch (error) {
+    if (!(error instanceof SubmissionRefusedError) || !awaitsResult(flags)) throw error;
+
+    // The student gets a result: no points, and why.
+    const title = formatSubmissionPath(ownFile ?? path);
+    if (error instanceof NeedsRepairError) {
+      return emptySubmission(title, scope, formatNotFinal(error.advice));
+    }
+    // The student can do nothing about this refusal, so it must not look like zero points.
     if (error instanceof NotRunError) throw error;
-    // Without `--out`, the error message is all that is needed.
-    if (flags.out === undefined) throw error;
-
-    // A platform awaits the file of `--out`, so the student gets a result: no points, and why.
-    return emptySubmission(formatSubmissionPath(path), scope, error.message);
-  });
-}
-
-async function gradeLocalCapstone(
-  choice: GradeChoice,
-  flags: Flags,
-  workers: Workers,
-): Promise<GradingOutcome> {
-  const path = choice.path ?? requireCapstoneFolder();
-  const stages = choice.asked.chapters;
-  const runsFolder = flags.runs ?? join(defaultRunsFolder(flags), capstoneName);
-  assertOutputsReplaceable(flags, runsFolder, [path]);
-
-  const course = await loadCourseAndWarn(flags, stages);
-  assertOutputsWritable(flags, runsFolder);
-
-  const program = { ...flags, path, offersDebugger: isForTerminal(flags) };
-  const report = await gradeCapstoneStages(program, stages, {
-    course,
-    workers,
-    seed: chooseSeed(course),
-    skipTypes: flags.skipTypes ?? false,
-    runs: { folder: runsFolder },
-    ...(isForTerminal(flags) && createFirstCrashPrinter()),
-    hasSpareThread: workers.size > 1,
-  });
-  return publishReport(report, flags, runsFolder, (color) =>
-    formatCapstoneReport(stages, report, color),
-  );
+    return emptySubmission(title, scope, error.message);
+  }
 }
 
 /** Rehearses a grade: the report is the one that a student with a correct node would get. */

@@ -3,7 +3,7 @@
 // whole clones of our repository. choose-file.ts decides which of these "candidates" counts.
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { chapterRulesFile, exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
 import { isOwnChapterName, readChapterFile } from '../../../lib/chapter/own-chapter.ts';
@@ -21,6 +21,7 @@ import type { AssignedFile, CandidateFile, ChosenFile } from './choose-file.ts';
 import { chooseAmong, hasStem, normalizeCode, readCandidates } from './choose-file.ts';
 import type { LocatedFile } from './contents.ts';
 import { createOurFolderMatcher, isClone } from './contents.ts';
+import type { IntakeItem } from './items.ts';
 import { isScriptFileName, originalStemOf, stemOf } from './sources.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 
@@ -55,11 +56,12 @@ export async function chooseExerciseFile(
     ({ found, text }) =>
       (isNamed(found) && sourceExtensionPattern.test(found.file.name)) || looksLikeExercise(text),
   );
-  const candidates = nodes.filter((each) => {
-    if (hasStem(each.found, assigned.stems)) return true;
-    if (hasNamedFile && isOurChapterFile(chapter, each)) return false;
-    return !isImported(each.found, nodes);
-  });
+  const isOurs = (each: CandidateFile) =>
+    hasNamedFile && !hasStem(each.found, assigned.stems) && isOurChapterFile(chapter, each);
+  const studentNodes = nodes.filter((each) => !isOurs(each));
+  const candidates = studentNodes.filter(
+    ({ found }) => hasStem(found, assigned.stems) || !isImported(found, studentNodes),
+  );
 
   // A lone script is taken as it is, so that its student learns why it is no node.
   const choice = chooseAmong(scripts.length === 1 ? scripts : candidates, assigned);
@@ -136,20 +138,43 @@ function isUntouchedExercise(chapter: Chapter, text: string, blank: string): boo
   return findTodoLines(text).size >= listGaps(chapter).length;
 }
 
-/** Whether a file came with the chapter, such as its `bug.ts` or our solution. */
+/**
+ * Whether a file came with the chapter, such as its `bug.ts` or our solution. The name alone
+ * doesn't tell, because a student may well call their work on chapter 3 `voting.ts`.
+ */
 function isOurChapterFile(chapter: Chapter, { found, text }: CandidateFile): boolean {
   const ourFile = `chapters/${chapter.name}/${found.file.name}`;
-  const isInChapterFolder = found.enclosingFolders.at(-1)?.name === chapter.name;
-  // In a handout, the file with the solution's name is a second blank.
+  const solutionFile = chapterRulesFile(chapter.name);
+  const folder = found.enclosingFolders.at(-1);
+  const isInChapterFolder = folder?.name === chapter.name;
+
   if (chapter.own) {
-    const isHandedOut =
-      found.file.name === 'chapter.ts' || ourFile === chapterRulesFile(chapter.name);
-    return isHandedOut && isInChapterFolder;
+    if (!isInChapterFolder) return false;
+    if (found.file.name === 'chapter.ts') return true;
+    // In a handout, the file with the solution's name is a second blank.
+    return ourFile === solutionFile && differOnlyInLayout(text, readChapterFile(chapter, ourFile));
   }
 
   if (isCalledExercise(found) || !existsSync(join(packageRoot, ourFile))) return false;
-  return isInChapterFolder || normalizeCode(text) === normalizeCode(readPackageFile(ourFile));
+  if (differOnlyInLayout(text, readPackageFile(ourFile))) return true;
+
+  // One chapter's folder from a clone may have our files as another release had them.
+  const isFromClone = isInChapterFolder && folder.items().some(isCloneOnlyFolder);
+  if (isFromClone) return true;
+
+  // Students edit `bug.ts`, but it builds on our solution, which an exercise can't import.
+  const importsSolution = listImportedPaths(text).some(
+    (path) => stemOf(basename(path)) === stemOf(basename(solutionFile)),
+  );
+  return found.file.name === 'bug.ts' && importsSolution;
 }
+
+const differOnlyInLayout = (one: string, other: string) =>
+  one.replace(/\s/g, '') === other.replace(/\s/g, '');
+
+/** A chapter's folder has these subfolders in a clone, but not in a project. */
+const isCloneOnlyFolder = ({ kind, name }: IntakeItem) =>
+  kind === 'folder' && ['scenarios', 'teaching'].includes(name);
 
 /** A file that another candidate imports is a helper of that candidate. */
 export function isImported(found: LocatedFile, importers: readonly CandidateFile[]): boolean {

@@ -6,7 +6,7 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { restoreUploadName } from './canvas.ts';
 import type { LocatedFile } from './contents.ts';
-import { byLatestUpload, DoubtfulChoiceError, NotRunError } from './items.ts';
+import { byLatestUpload, createDoubt, NeedsRepairError } from './items.ts';
 import { originalStemOf, peekAtSubmittedFile, stemOf } from './sources.ts';
 
 /** We read at most this many files when we look for a student's work. */
@@ -29,6 +29,8 @@ export interface ChosenFile {
   readonly mayBeHelper?: boolean;
   /** Whether the student has added no code to it, or to any other candidate. */
   readonly isUntouched?: boolean;
+  /** If a full Raft is begun in several languages, the choice within each, TypeScript first. */
+  readonly byLanguage?: readonly ChosenFile[];
 }
 
 /** What students were asked to hand in. */
@@ -49,8 +51,8 @@ export const hasStem = (found: LocatedFile, stems: readonly string[]): boolean =
   stems.includes(originalStemOf(bareNameOf(found)));
 
 /**
- * Reads the files that may be candidates, those with an assigned name first. Throws NotRunError if
- * there are too many, and no such name shows which of them matters.
+ * Reads the files that may be candidates, those with an assigned name first. Throws
+ * NeedsRepairError if there are too many, and no such name shows which of them matters.
  */
 export async function readCandidates(
   files: readonly LocatedFile[],
@@ -59,9 +61,9 @@ export async function readCandidates(
   const named = files.filter((found) => hasStem(found, stems));
   const isWithinLimit = (named.length > 0 ? named : files).length <= maxCandidateFiles;
   if (!isWithinLimit) {
-    throw new NotRunError(
-      `The submission has ${files.length} source files that could be the work, but the grader searches at most ${maxCandidateFiles}, so there is no grade. Keep only one file with the name \`${stems[0]}\`, and put the work into it.`,
-    );
+    const problem = `The submission has ${files.length} source files that could be the work, but the grader searches at most ${maxCandidateFiles}`;
+    const cure = `Keep only one file with the name \`${stems[0]}\`, and put the work into it.`;
+    throw new NeedsRepairError(`${problem}, so there is no grade. ${cure}`, `${problem}. ${cure}`);
   }
 
   const candidates: CandidateFile[] = [];
@@ -154,8 +156,8 @@ const isSourceOf = (source: LocatedFile, { file }: LocatedFile) =>
 /** Throws DoubtfulChoiceError if the chosen file is tied with another. */
 export function assertNotTied({ found, tied }: ChosenFile): void {
   if (tied.length === 0) return;
-  throw new DoubtfulChoiceError(
-    `There is no grade, because the grader can't tell which of these files is the work: ${formatFileList([found, ...tied])}. Remove all but one of them from the submission, and grade it again.`,
+  throw createDoubt(
+    `the grader can't tell which of these files is the work: ${formatFileList([found, ...tied])}. Remove all but one of them from the submission, and grade it again.`,
   );
 }
 

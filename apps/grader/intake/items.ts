@@ -52,21 +52,39 @@ export class SubmissionRefusedError extends UsageError {}
 export class NoWorkError extends SubmissionRefusedError {}
 
 /**
- * The program was not run, through no fault of the student. So it gets no result at all, since
- * any format would show a result as 0 points.
+ * The program was not run, though it may be correct. So it gets no result at all, since any format
+ * would show a result as 0 points.
  */
 export class NotRunError extends SubmissionRefusedError {}
 
+/**
+ * The work may be correct, but its student has to repair the submission. In a class, it gets no
+ * grade. A platform shows a student nothing but a result, so it gets one that is "not final".
+ */
+export class NeedsRepairError extends NotRunError {
+  /** What is wrong and what to do, without the claim that there is no grade. */
+  readonly advice: string;
+
+  constructor(message: string, advice = message) {
+    super(message);
+    this.advice = advice;
+  }
+}
+
 /** It is unclear which file is the work, so any grade might be wrong. */
-export class DoubtfulChoiceError extends NotRunError {
+export class DoubtfulChoiceError extends NeedsRepairError {
   /** What the files earn. A student must not see it. */
   readonly forTeacher: string | undefined;
 
-  constructor(message: string, forTeacher?: string) {
-    super(message);
+  constructor(message: string, forTeacher?: string, advice?: string) {
+    super(message, advice);
     this.forTeacher = forTeacher;
   }
 }
+
+/** The `reason` must be able to follow the word "because". */
+export const createDoubt = (reason: string, forTeacher?: string): DoubtfulChoiceError =>
+  new DoubtfulChoiceError(`There is no grade, because ${reason}`, forTeacher, reason);
 
 export const createVirtualFolder = (name: string, items: readonly IntakeItem[]): IntakeFolder => ({
   kind: 'folder',

@@ -12,7 +12,7 @@ import {
 import type { SubmissionFile } from '../../../lib/student-code/submitted.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import type { IntakeFile } from './items.ts';
-import { SubmissionRefusedError, NotRunError } from './items.ts';
+import { NeedsRepairError, NotRunError, SubmissionRefusedError } from './items.ts';
 
 /** Whether a file is TypeScript or JavaScript. An exercise may have lost its extension. */
 export const isScriptFileName = (name: string): boolean =>
@@ -38,12 +38,12 @@ export const originalStemOf = (name: string): string =>
 
 export const isNameOfCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
 
-/** Throws NotRunError if the bytes can't be decoded, because the code in them may be correct. */
+/** Throws NeedsRepairError if the bytes can't be decoded, because their code may be correct. */
 export function decodeSubmittedText(bytes: Uint8Array, name: string): string {
   try {
     return decodeSavedText(bytes, sanitizeLine(name));
   } catch (error) {
-    throw error instanceof UndecodableFile ? new NotRunError(error.message) : error;
+    throw error instanceof UndecodableFile ? new NeedsRepairError(error.message) : error;
   }
 }
 

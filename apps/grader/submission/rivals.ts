@@ -7,18 +7,19 @@ import { computeScore } from '../../../lib/grader/report/report.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { formatFileList } from '../intake/choose-file.ts';
 import type { LocatedFile } from '../intake/contents.ts';
-import { DoubtfulChoiceError, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
+import type { DoubtfulChoiceError } from '../intake/items.ts';
+import { createDoubt, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
 import type { Rival, Submission } from './submissions.ts';
 
 /** For each file that counts, a submission costs at most this many more gradings. */
 const maxRivals = 5;
 
-/** Throws DoubtfulChoiceError if a rival earns more than `report` gives, or might. */
-export async function assertNoRivalEarnsMore(
+/** Returns a doubt if a rival earns more than `report` gives, or might. */
+export async function findDoubtAboutRivals(
   report: Report,
   rivals: readonly Rival[],
   grade: (submission: Submission) => Promise<Report>,
-): Promise<void> {
+): Promise<DoubtfulChoiceError | undefined> {
   for (const rival of rivals) {
     const { counted, assignments } = rival;
     const tests = report.tests.filter(({ chapter }) =>
@@ -28,33 +29,34 @@ export async function assertNoRivalEarnsMore(
     if (points >= maxPoints) continue;
 
     const versions = rivals.filter((each) => each.counted === counted).map(({ found }) => found);
-    if (versions.length > maxRivals) {
-      throw new DoubtfulChoiceError(describeDoubt(counted, versions));
-    }
+    if (versions.length > maxRivals) return createDoubt(describeDoubt(counted, versions));
 
-    const rivalPoints = await gradeRival(rival, grade);
+    const rivalPoints = await tryToGrade(rival.open, grade);
+    const doubt = describeDoubt(counted, [rival.found]);
+    if (typeof rivalPoints !== 'number') {
+      const reason = sanitizeLine(rivalPoints.message, 1000);
+      return createDoubt(`${doubt} The grader could not compare them. ${reason}`);
+    }
     if (rivalPoints <= points) continue;
 
     // The points include those of hidden tests, so they are only for the teacher.
-    throw new DoubtfulChoiceError(
-      describeDoubt(counted, [rival.found]),
-      `${formatFileList([counted])} earns ${points} of ${maxPoints} points, and ${formatFileList([rival.found])} earns ${rivalPoints}.`,
+    return createDoubt(
+      doubt,
+      `${formatFileList([rival.graded ?? counted])} earns ${points} of ${maxPoints} points, and ${formatFileList([rival.found])} earns ${rivalPoints}.`,
     );
   }
+  return undefined;
 }
 
-async function gradeRival(
-  { found, counted, open }: Rival,
+/** Returns the points, or why they are unknown. */
+async function tryToGrade(
+  open: Rival['open'],
   grade: (submission: Submission) => Promise<Report>,
-): Promise<number> {
+): Promise<number | NotRunError> {
   try {
     return computeScore((await grade(await open())).tests).points;
   } catch (error) {
-    if (error instanceof NotRunError) {
-      throw new DoubtfulChoiceError(
-        `${describeDoubt(counted, [found])} The grader could not compare them. ${sanitizeLine(error.message, 1000)}`,
-      );
-    }
+    if (error instanceof NotRunError) return error;
     if (error instanceof SubmissionRefusedError) return 0;
     throw error;
   }
@@ -62,5 +64,5 @@ async function gradeRival(
 
 function describeDoubt(counted: LocatedFile, rivals: readonly LocatedFile[]): string {
   const [countedName, rivalNames] = [formatFileList([counted]), formatFileList(rivals)];
-  return `There is no grade, because ${rivalNames} could be meant instead of ${countedName}. Remove ${rivalNames} from the submission, or else ${countedName}, and grade it again.`;
+  return `${rivalNames} could be meant instead of ${countedName}. Remove ${rivalNames} from the submission, or else ${countedName}, and grade it again.`;
 }

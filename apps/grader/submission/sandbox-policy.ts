@@ -1,6 +1,7 @@
 // Decides which programs run inside bubblewrap, and what it hides from them. A Python or Go program
-// that the grader finds in a submission runs there unless the user allows otherwise. The commands
-// of `--exec` and `--build` run there only if the grading asks for it; see sandbox-trial.ts.
+// that the grader finds in a submission runs there unless the user allows otherwise. Only the
+// user's own program still runs on a computer without bubblewrap. The commands of `--exec` and
+// `--build` run in the sandbox only if the grading asks for it; see sandbox-trial.ts.
 
 import { dirname, resolve } from 'node:path';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
@@ -8,16 +9,20 @@ import type { ExternalProgram } from '../../../lib/grader/child-process/process-
 import { NotRunError } from '../intake/items.ts';
 import type { Sandbox } from './bubblewrap.ts';
 import { findSandboxProblem } from './bubblewrap.ts';
-import { listSystemPaths } from './confine/mounts.ts';
+import { listSystemPaths, toRealPath } from './confine/mounts.ts';
 import type { ConfinedProgram } from './process-limits.ts';
 
 export interface SandboxPolicy {
   /** Whether a Python or Go program that is found runs outside the sandbox. */
   readonly allowsUnsandboxed?: boolean | undefined;
+  /** Whether the program is the user's own, and so may run where there is no sandbox. */
+  readonly isUsersOwn?: boolean;
   /** Whether the commands of `--exec` and `--build` run in the sandbox. */
   readonly sandboxesCommands?: boolean;
   /** Where the course, the submissions, the results, and the failing runs are. */
   readonly privatePaths?: readonly string[];
+  /** The folders of the course and of the failing runs, in which a program may lie directly. */
+  readonly gradersFolders?: readonly string[];
   /** What is graded. The folder of an instructor's own chapter is private, too. */
   readonly chapters?: readonly Assignment[];
 }
@@ -46,6 +51,15 @@ export function buildSandbox({ privatePaths = [], chapters = [] }: SandboxPolicy
   return { hiddenPaths: paths.filter((path) => !systemPaths.includes(path)) };
 }
 
+/** Whether a copy of this whole folder would hold the course, a solution, or failing runs. */
+export function isGradersFolder(
+  folder: string,
+  { gradersFolders = [], chapters = [] }: SandboxPolicy,
+): boolean {
+  const chapterFolders = chapters.flatMap(({ own }) => own?.folder ?? []);
+  return [...gradersFolders, ...chapterFolders].map(toRealPath).includes(toRealPath(folder));
+}
+
 /**
  * Returns the sandbox for a Python or Go program, or undefined if the program runs without one.
  * Throws NotRunError if it needs one, and this computer has none.
@@ -59,6 +73,7 @@ export function chooseSandbox(
 
   const problem = findSandboxProblem();
   if (problem === undefined) return buildSandbox(policy);
+  if (policy.isUsersOwn) return undefined;
 
   const message = `The program ${name} was not run, because the grader has no sandbox for it. ${problem} To run the program ${unsandboxedAdvice}`;
   throw new NotRunError([message, ...notes].join(' '));

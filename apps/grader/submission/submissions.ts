@@ -7,7 +7,8 @@
 //    the sandbox of bubblewrap.ts.
 // 4. build-on-own-exercises.ts, suite-submission.ts, and reference-solution.ts build special
 //    cases.
-// 5. rivals.ts withholds a grade if another file of the submission earns more.
+// 5. languages.ts finds the best of a capstone's languages, and rivals.ts withholds a grade if
+//    another file of the submission earns more.
 // 6. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
 //
 // A Submission has a program for each "assignment" that is graded. An assignment is a chapter with
@@ -27,9 +28,11 @@ import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import type { Attempt } from './languages.ts';
+import { openAttempts } from './languages.ts';
 import { confineProgram } from './process-limits.ts';
 import type { Sandboxing, SandboxPolicy } from './sandbox-policy.ts';
-import { buildSandbox, chooseSandbox } from './sandbox-policy.ts';
+import { buildSandbox, chooseSandbox, isGradersFolder } from './sandbox-policy.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import { assertNotTied } from '../intake/choose-file.ts';
 import {
@@ -47,6 +50,7 @@ import {
   createVirtualFolder,
   isSupportedArchive,
   openIntakeItem,
+  NeedsRepairError,
   NoWorkError,
   SubmissionRefusedError,
 } from '../intake/items.ts';
@@ -76,6 +80,10 @@ export interface Submission {
   readonly exercises: ReadonlyMap<Assignment, FoundProgram>;
   /** The other versions of the work in the submission. */
   readonly rivals?: readonly Rival[];
+  /** Set if the capstone is begun in several languages. `exercises` then has one of them. */
+  readonly attempts?: readonly Attempt[];
+  /** Why the points of `exercises` may not be all that the work deserves. */
+  readonly doubt?: NeedsRepairError | undefined;
   /** The name of the graded file, if nothing shows it to be more than a helper. */
   readonly possibleHelper?: string;
   /** Why there is no exercise at all. */
@@ -92,6 +100,8 @@ export interface Rival {
   readonly found: LocatedFile;
   /** The file that counts in its place. */
   readonly counted: LocatedFile;
+  /** The file whose points it has to beat, if `counted` has lost to another language. */
+  readonly graded?: LocatedFile;
   /** What the two are compared on: one chapter, or all stages of the capstone. */
   readonly assignments: readonly Assignment[];
   /** Opens the submission that there would be for these assignments if the rival counted. */
@@ -108,6 +118,10 @@ export interface GradingScope extends SandboxPolicy {
    * Whether the chapters are the stages of the capstone: one program goes through them in order.
    */
   readonly isCapstone?: boolean;
+  /** Whether the languages of a capstone compete by their names and places, and not by points. */
+  readonly takesOneProgram?: boolean;
+  /** Whether a chapter that needs repair becomes the `doubt`, so that the others can be graded. */
+  readonly skipsDoubtfulChapters?: boolean;
   /** Sees each file that is chosen in a folder, before anything runs. It may throw. */
   readonly checkChoice?: (choice: ChosenFile, files: readonly LocatedFile[]) => Promise<void>;
 }
@@ -160,6 +174,18 @@ export async function openSubmissionAtPath(path: string, scope: GradingScope): P
   throw new SubmissionRefusedError(
     `The file ${title} is not a TypeScript, JavaScript, or zip file. To grade a program in another language, pass its folder, and use \`--exec\` to give the command that starts it.`,
   );
+}
+
+/** Opens a capstone's main file together with its folder, which must be one student's. */
+export function openCapstoneInFolder(path: string, scope: GradingScope): Promise<Submission> {
+  const file = openIntakeItem(path);
+  if (file.kind !== 'file') return openSubmissionAtPath(path, scope);
+
+  const folder = dirname(path);
+  const found = { file, enclosingFolders: openIfFolder(folder), path: [file.name] };
+  const contents = { files: [], problems: [] };
+  const formatPath = createPathFormatter(folder);
+  return buildFromFile(found, { title: formatSubmissionPath(path), contents, scope, formatPath });
 }
 
 async function openFolderOnDisk(
@@ -280,25 +306,32 @@ export async function buildSubmissionFromContents(
   const assignments = listGradedAssignments(scope);
   const isOnlyChapter = assignments.length === 1;
   const parts: Submission[] = [];
+  let doubt: NeedsRepairError | undefined;
   for (const assignment of assignments) {
-    const chapter = chapterForImports(assignment, scope);
-    const choice = await chooseExerciseFile(chapter, files, isOnlyChapter);
-    if (!choice) continue;
+    try {
+      const chapter = chapterForImports(assignment, scope);
+      const choice = await chooseExerciseFile(chapter, files, isOnlyChapter);
+      if (!choice) continue;
 
-    const chapterScope = { ...scope, chapters: [assignment] };
-    const part = await buildFromChoice(choice, { ...source, scope: chapterScope });
-    if (choice.mayBeHelper) return { ...part, possibleHelper: choice.found.file.name };
-    parts.push(part);
+      const chapterScope = { ...scope, chapters: [assignment] };
+      const part = await buildFromChoice(choice, { ...source, scope: chapterScope });
+      if (choice.mayBeHelper) return { ...part, possibleHelper: choice.found.file.name };
+      parts.push(part);
+    } catch (error) {
+      if (!scope.skipsDoubtfulChapters || !(error instanceof NeedsRepairError)) throw error;
+      doubt ??= error;
+    }
   }
 
   if (parts.length === 0) {
-    throw createRefusal(describeMissingExercise(title, contents, assignments), contents);
+    throw doubt ?? createRefusal(describeMissingExercise(title, contents, assignments), contents);
   }
   return {
     title,
     chapters: assignments,
     exercises: new Map(parts.flatMap(({ exercises }) => [...exercises])),
     rivals: parts.flatMap(({ rivals = [] }) => rivals),
+    doubt,
   };
 }
 
@@ -317,13 +350,23 @@ interface SubmissionSource {
 async function buildFromChoice(choice: ChosenFile, source: SubmissionSource): Promise<Submission> {
   const { scope, contents } = source;
   await scope.checkChoice?.(choice, contents.files);
+  if (!choice.byLanguage || scope.takesOneProgram) return buildWithRivals(choice, source);
+
+  const attempts = choice.byLanguage.map((each) => ({
+    found: each.found,
+    open: () => buildWithRivals(each, source),
+  }));
+  return openAttempts(attempts);
+}
+
+async function buildWithRivals(choice: ChosenFile, source: SubmissionSource): Promise<Submission> {
   assertNotTied(choice);
 
   const submission = await buildFromFile(choice.found, source);
   const rivals = choice.rivals.map((found) => ({
     found,
     counted: choice.found,
-    assignments: scope.chapters,
+    assignments: source.scope.chapters,
     open: () => buildFromFile(found, source),
   }));
   return { ...submission, rivals: [...rivals, ...(submission.rivals ?? [])] };
@@ -354,13 +397,19 @@ async function chooseFullRaftOverExercise(
 
   // A finished exercise could also be meant.
   const isRival = isCalledExercise(exercise.found) && !isUnfinished;
-  const fullRaft = isRival ? { ...program, rivals: [...program.rivals, exercise.found] } : program;
+  const fullRaft = isRival ? addRival(program, exercise.found) : program;
   if (isCalledRaft(fullRaft.found)) return fullRaft;
 
   // Under any other name, only Python or Go wins, and only if the exercise isn't done.
   if (isScriptFileName(fullRaft.found.file.name)) return undefined;
   return isUnfinished || isBlankStarter(text) ? fullRaft : undefined;
 }
+
+const addRival = (choice: ChosenFile, rival: LocatedFile): ChosenFile => ({
+  ...choice,
+  rivals: [...choice.rivals, rival],
+  ...(choice.byLanguage && { byLanguage: choice.byLanguage.map((each) => addRival(each, rival)) }),
+});
 
 /**
  * Uses one program for all assignments, and gives the notes only to the first, so that they appear
@@ -402,7 +451,12 @@ async function buildFromFile(
 
   const name = sanitizeLine(formatPath(found.path));
   const sandbox = chooseSandbox(scope, name, intakeNotes);
-  const openCopy = () => confineProgram(found, name, sandbox, buildSandbox(scope).hiddenPaths);
+
+  // A program that lies directly in the course gets only the sources beside it.
+  const folder = found.enclosingFolders.at(-1)?.path;
+  const sharesFolder = folder !== undefined && isGradersFolder(folder, scope);
+  const toCopy = sharesFolder ? { ...found, isPassedAlone: true } : found;
+  const openCopy = () => confineProgram(toCopy, name, sandbox, buildSandbox(scope).hiddenPaths);
   const sandboxing = sandbox && { sandbox, openCopy };
 
   const { program, close } = await openCopy();

@@ -73,7 +73,7 @@ export async function openTestedSubmission(
     }
   }
 
-  const checkedScope = { ...scope, checkChoice };
+  const checkedScope = { ...scope, checkChoice, takesOneProgram: true };
   const submission =
     target && !existsSync(path)
       ? await openVirtualSubmission(title, target, checkedScope)

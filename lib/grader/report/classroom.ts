@@ -2,7 +2,7 @@
 // https://github.com/classroom-resources/autograding-grading-reporter
 
 import type { Report, TestResult } from './report.ts';
-import { isPassed, computeScore } from './report.ts';
+import { addNotFinalTest, isPassed, computeScore } from './report.ts';
 import { explainTest, formatNameWithPoints, sanitizeLine } from './sanitize.ts';
 
 /**
@@ -25,7 +25,7 @@ export function formatClassroomReport(report: Report): string {
 
 /** Returns the line to append to `$GITHUB_OUTPUT`, which sets the step's output `result`. */
 export const formatClassroomOutput = (report: Report): string =>
-  `result=${Buffer.from(formatClassroomReport(report)).toString('base64')}\n`;
+  `result=${Buffer.from(formatClassroomReport(addNotFinalTest(report))).toString('base64')}\n`;
 
 function overallStatusOf({ error, tests }: Report): string {
   if (error !== undefined || tests.length === 0) return 'error';

@@ -3,7 +3,7 @@
 // gets the full report. Every other writer gets a report in which they are redacted.
 
 import type { Report } from './report.ts';
-import { redactHiddenTests } from './report.ts';
+import { addNotFinalTest, redactHiddenTests } from './report.ts';
 import { formatClassroomReport } from './classroom.ts';
 import { formatClassroom50Report } from './classroom50.ts';
 import { formatExercismReport } from './exercism.ts';
@@ -40,13 +40,17 @@ export const isPlatformFormat = (name: ReportFormatName): boolean =>
 const withRedaction = (write: ReportFormat['write']) => (report: Report) =>
   write(redactHiddenTests(report));
 
+/** Some formats have no place for a notice above the tests. */
+const withNoticeAsTest = (write: ReportFormat['write']) =>
+  withRedaction((report) => write(addNotFinalTest(report)));
+
 export const reportFormats: Readonly<Record<ReportFormatName, ReportFormat>> = {
   text: { extension: 'txt', write: withRedaction(formatTextReport) },
   html: { extension: 'html', write: withRedaction(formatHtmlReport) },
   tap: { extension: 'tap', write: withRedaction(formatTapReport) },
   gradescope: { extension: 'json', write: formatGradescopeReport },
-  classroom: { extension: 'json', write: withRedaction(formatClassroomReport) },
-  classroom50: { extension: 'json', write: withRedaction(formatClassroom50Report) },
-  junit: { extension: 'xml', write: withRedaction(formatJUnitReport) },
-  exercism: { extension: 'json', write: withRedaction(formatExercismReport) },
+  classroom: { extension: 'json', write: withNoticeAsTest(formatClassroomReport) },
+  classroom50: { extension: 'json', write: withNoticeAsTest(formatClassroom50Report) },
+  junit: { extension: 'xml', write: withNoticeAsTest(formatJUnitReport) },
+  exercism: { extension: 'json', write: withNoticeAsTest(formatExercismReport) },
 };

@@ -5,6 +5,7 @@
 import type { Report, TestResult } from './report.ts';
 import {
   findMainFailureInReport,
+  formatNotFinal,
   groupTestsByChapter,
   tryParseChapterNumber,
   isPassed,
@@ -45,6 +46,7 @@ function summarize(report: Report): string {
   const visible = { ...report, tests: report.tests.filter(({ visibility }) => !visibility) };
   const main = findMainFailureInReport(visible);
   const paragraphs = [
+    report.notFinal === undefined ? '' : formatNotFinal(report.notFinal),
     main
       ? `Start with this failure: ${sanitizeLine(main.name)}\n${sanitizeLine(main.verdict)}`
       : '',

@@ -11,6 +11,7 @@ import {
   isPassed,
   listGradedFiles,
   findMainFailure,
+  formatNotFinal,
   formatScore,
   splitChaptersByWhetherRan,
 } from './report.ts';
@@ -69,6 +70,9 @@ export function formatHtmlReport(report: Report): string {
     `<p>Submission: ${author}</p>`,
   ];
   if (files.length > 0) lines.push(`<p>Graded: ${files.join(', ')}</p>`);
+  if (report.notFinal !== undefined) {
+    lines.push(`<p>${toHtmlProse(sanitizeLines(formatNotFinal(report.notFinal)))}</p>`);
+  }
   if (error !== undefined) lines.push(`<pre>${escapeXml(sanitizeLines(error))}</pre>`);
   if (!isUngraded) lines.push(...renderResults(report, onlyChapter !== undefined));
   // The mark identifies the file as one that the grader wrote.

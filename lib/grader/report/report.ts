@@ -126,6 +126,8 @@ export interface Report {
   readonly isUngraded?: true;
   /** Set if the instructor's grading may give other points, because this one used a handout. */
   readonly isEstimate?: true;
+  /** Set if the points may change once the student has followed this advice. */
+  readonly notFinal?: string;
   /** Why the submission could not run at all. Then every test is `missing`. */
   readonly error?: string;
   /** The file with the exercise of each chapter, where there is one. */
@@ -151,6 +153,28 @@ export function markEstimate(
 
 export const estimateNotice =
   "These points are an estimate until every test passes, because a handout lacks the solution. Your instructor's grading may also have more tests.";
+
+export const formatNotFinal = (advice: string): string => `Not final: ${advice}`;
+
+/** For a format that shows only tests, this turns `notFinal` into a first test without points. */
+export function addNotFinalTest(report: Report): Report {
+  const { notFinal, tests } = report;
+  const chapter = tests[0]?.chapter;
+  if (notFinal === undefined || chapter === undefined) return report;
+
+  const notice: TestResult = {
+    id: `${chapter}/not-final`,
+    name: 'Not final',
+    chapter,
+    status: 'failed',
+    points: 0,
+    maxPoints: 0,
+    verdict: 'Not final: the submission needs a repair.',
+    details: formatNotFinal(notFinal),
+    milliseconds: 0,
+  };
+  return { ...report, tests: [notice, ...tests] };
+}
 
 export interface Score {
   readonly points: number;

@@ -10,6 +10,7 @@ import {
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
+  formatNotFinal,
   formatScore,
   splitChaptersByWhetherRan,
 } from './report.ts';
@@ -59,6 +60,9 @@ export function formatTextReport(
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const shownChapters = ran.filter(([chapter]) => only === undefined || chapter === only);
   const paragraphs = [formatHeading(report)];
+  if (report.notFinal !== undefined) {
+    paragraphs.push(quoteBehindBar(formatNotFinal(report.notFinal)));
+  }
 
   // The lists show each verdict once, across all chapters. The main failure's verdict counts as
   // seen from the start, because its full explanation follows below.

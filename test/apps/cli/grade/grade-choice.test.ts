@@ -1,6 +1,6 @@
 // How `grade` tells from its arguments which path to grade, and against what. A word may be a path,
 // a chapter, `capstone` (a Raft written from scratch), or one of the capstone's five stages, which
-// are called milestones. `isLocalCapstone` means the user's own, which may run without a sandbox.
+// are called milestones. `isLocalCapstone` means that of the project in which the command runs.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
+import { reportFormatNames } from '../../../../lib/grader/report/formats.ts';
 import { listAttackTests } from '../../../../lib/grader/score/score.ts';
 import { chapterNamed } from '../../../support.ts';
 import { envOutsideNpm } from '../../cli/command.ts';
@@ -63,7 +64,26 @@ test('the cell is empty if files tie or another earns more, and otherwise has th
     [2, 'notes', { 'exercise.ts': earning(2), 'exercise.txt': 'My notes' }],
     [2, 'equal files', { 'a.ts': earning(2), 'b.ts': earning(2) }],
     [3, 'an untouched exercise', { 'exercise.ts': untouched, 'mine.ts': earning(3) }],
-    [0, 'our solution', { 'exercise.ts': untouched, 'roles.ts': `${solution}// earns 4` }],
+    [0, 'our solution', { 'exercise.ts': untouched, 'roles.ts': solution }],
+    [
+      3,
+      "our solution's name",
+      { '01-roles/exercise.ts': untouched, '01-roles/roles.ts': earning(3) },
+    ],
+    [
+      0,
+      "a clone's folder",
+      {
+        '01-roles/exercise.ts': untouched,
+        '01-roles/roles.ts': earning(3),
+        '01-roles/teaching/chapter.ts': '',
+      },
+    ],
+    [
+      3,
+      'an edited bug.ts',
+      { 'exercise.ts': untouched, 'roles.ts': earning(3), 'bug.ts': importing('./roles.ts') },
+    ],
     [2, 'a capstone', { 'exercise.ts': earning(2), 'capstone/raft.ts': earning(4) }],
     [null, 'a better copy', { 'exercise.ts': earning(2), 'exercise (1).ts': earning(3) }],
     [null, 'a better node', { 'exercise.ts': earning(2), 'mine.ts': earning(3) }],
@@ -126,16 +146,90 @@ test('no export has a doubtful grade, until the teacher removes a file', async (
   }
 });
 
-test('a student who is graded alone gets no result, and learns the files but no points', async (t) => {
-  const submission = createFolderWith({ 'exercise.ts': earning(2), 'mine.ts': earning(3) });
-  const folder = createFolderWith({});
-  const out = join(folder, 'results.json');
-  const flags = ['--format', 'gradescope', '--out', out, '--runs', join(folder, 'runs')];
+/** Grades one submission for a platform, and returns the text of its result. */
+async function gradeForPlatform(files, format = 'gradescope', ...flags) {
+  const out = join(createFolderWith({}), 'result');
+  await grade(createFolderWith(files), '--format', format, '--out', out, ...flags);
+  return readFileSync(out, 'utf8');
+}
 
-  const refusal = await grade(submission, ...flags).catch(String);
+const withoutMark = (text) => Buffer.from(text, 'utf16le');
+
+test("a doubtful submission gets its assigned file's points on a platform, or else 0", async (t) => {
+  const cases = [
+    [2, /Remove mine.ts/, { 'exercise.ts': earning(2), 'mine.ts': earning(3) }],
+    [0, /Remove all but one/, { 'a/exercise.ts': earning(4), 'b/exercise.ts': earning(1) }],
+    [0, /UTF-8/, { 'exercise.ts': withoutMark(earning(4)) }],
+  ];
+
+  for (const [points, advice, files] of cases) {
+    const { score, output } = JSON.parse(await gradeForPlatform(files));
+
+    t.equal(score, points);
+    t.match(output, /^Not final: /);
+    t.match(output, advice);
+  }
+});
+
+test("every format says what to repair, and none has the other file's points", async (t) => {
+  const files = { 'exercise.ts': earning(2), 'mine.ts': earning(3) };
+
+  for (const format of reportFormatNames) {
+    const result = await gradeForPlatform(files, format);
+
+    t.match(result, /Not final: mine.ts could be meant instead of exercise.ts/, format);
+    // The teacher's sentence is "exercise.ts earns 2 of 4 points, and mine.ts earns 3."
+    t.doesNotMatch(result, /earns 3/, format);
+  }
+});
+
+test('on a platform, a tie in one chapter leaves the points of another', async (t) => {
+  const files = {
+    '01-roles/exercise.ts': earning(2),
+    'a/02-terms/exercise.ts': earning(1),
+    'b/02-terms/exercise.ts': earning(2),
+  };
+
+  const { score, output } = JSON.parse(
+    await gradeForPlatform(files, 'gradescope', '--chapter', '2'),
+  );
+
+  t.equal(score, 2);
+  t.match(output, /^Not final: .*a\/02-terms\/exercise.ts/);
+});
+
+test('in a terminal, a doubtful submission gets the names of the files, and no points', async (t) => {
+  const submission = createFolderWith({ 'exercise.ts': earning(2), 'mine.ts': earning(3) });
+
+  const refusal = await grade(submission, '--runs', createFolderWith({})).catch(String);
 
   t.match(refusal, /Remove mine.ts from the submission, or else exercise.ts, and grade it again.$/);
-  t.notOk(existsSync(out));
+});
+
+test('a grading that stops removes our older result in any format', async (t) => {
+  for (const format of reportFormatNames) {
+    const older = await gradeForPlatform({ 'exercise.ts': earning(2) }, format);
+
+    for (const mistake of [['missing'], ['--seed', 'x'], ['--frmat']]) {
+      const out = join(createFolderWith({ result: older }), 'result');
+
+      await grade(...mistake, '--out', out).catch(String);
+
+      t.notOk(existsSync(out), `${format}, ${mistake[0]}`);
+    }
+  }
+});
+
+test("a grading that stops keeps a file that isn't our result", async (t) => {
+  const others = ['My notes', '{"score": 0}', '<testsuites></testsuites>', 'TAP version 13\n1..0'];
+
+  for (const text of others) {
+    const out = join(createFolderWith({ result: text }), 'result');
+
+    await grade('missing', '--out', out).catch(String);
+
+    t.equal(readFileSync(out, 'utf8'), text);
+  }
 });
 
 test('after full marks, no other file is graded', async (t) => {
@@ -195,7 +289,7 @@ test('an import finds a helper that Canvas has renamed before its first dot', as
   t.deepEqual(points, [4, 3]);
 });
 
-test("a better draft doesn't stop a student's own check, but stops a platform's grade", async (t) => {
+test("a better draft doesn't stop a student's own check, but a platform's grade is not final", async (t) => {
   const project = createFolderWith({
     'chapters/01-roles/exercise.ts': earning(2),
     'chapters/01-roles/draft.ts': earning(3),
@@ -209,8 +303,8 @@ test("a better draft doesn't stop a student's own check, but stops a platform's 
   t.intercept(process, 'env', { value: envOutsideNpm });
 
   const { text } = await grade();
-  const refusal = await grade('--format', 'classroom').catch((error) => error);
+  const forPlatform = await grade('--format', 'classroom');
 
   t.match(text, /2 of 4 points/);
-  t.match(refusal.message, /no grade, because 01-roles\/draft.ts could be meant/);
+  t.match(forPlatform.text, /Not final: 01-roles\/draft.ts could be meant/);
 });
