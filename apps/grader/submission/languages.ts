@@ -56,7 +56,7 @@ export async function openBestAttempt(
     try {
       const submission = await attempt.open();
       const { points, maxPoints } = computeScore((await grade(submission)).tests);
-      if (points >= maxPoints) return addNote(await attempt.open(), attempts);
+      if (points >= maxPoints) return addNote(await attempt.open(), attempts, attempt.found);
 
       rivals.push(...(submission.rivals ?? []));
       if (!best || points > best.points) best = { attempt, points };
@@ -70,7 +70,7 @@ export async function openBestAttempt(
   const { found: graded, open } = best.attempt;
   const notRun = refusals.find(mayEarnPoints);
   return {
-    ...addNote(await open(), attempts),
+    ...addNote(await open(), attempts, graded),
     rivals: rivals.map((rival) => ({ ...rival, graded })),
     doubt: notRun && createDoubtAbout(notRun, graded),
   };
@@ -92,9 +92,16 @@ function createDoubtAbout({ attempt, error }: Refusal, graded: LocatedFile): Nee
 }
 
 /** Only the first stage gets the note, so that it appears once. */
-function addNote(submission: Submission, attempts: readonly Attempt[]): Submission {
+function addNote(
+  submission: Submission,
+  attempts: readonly Attempt[],
+  best?: LocatedFile,
+): Submission {
   const names = formatFileList(attempts.map(({ found }) => found));
-  const note = `The work was begun in several languages: ${names}. The program that earns the most counts.`;
+  const outcome = best
+    ? `The best counts, which is ${formatFileList([best])}.`
+    : 'The best counts.';
+  const note = `The work was begun in several languages: ${names}. ${outcome}`;
 
   const exercises = new Map(submission.exercises);
   const [first] = exercises;

@@ -40,6 +40,21 @@ function assertRefused(t, files, command: string) {
   t.notOk(existsSync(join(folder, 'result.json')), 'no result is written');
 }
 
+/** Like `assertRefused`, and then asks for a platform's result, which must tell the student why. */
+function assertRefusedOrNotFinal(t, files, command: string) {
+  assertRefused(t, files, command);
+  const folder = createFolderWith(files);
+
+  const { status } = runCliIn(
+    folder,
+    `${command} --format gradescope --out result.json`.split(' '),
+  );
+
+  const { score, output } = JSON.parse(readFileSync(join(folder, 'result.json'), 'utf8'));
+  t.deepEqual([status, score], [1, 0]);
+  t.ok(output.startsWith('Not final: ') && output.includes(cause), output);
+}
+
 /** Grades a class, and returns the lines of its summary by submission. */
 function gradeClass(files, flags: string) {
   const folder = createFolderWith(files);
@@ -52,26 +67,26 @@ function gradeClass(files, flags: string) {
 /** The second cell has the points, so an ungraded row begins like `"ada","",`. */
 const ungradedRow = new RegExp(`^"\\w+",(""|),.*${cause}`);
 
-test('an exercise or its helper in UTF-16 without a mark gets no result', (t) => {
+test('an exercise or its helper in UTF-16 without a mark gets no final result', (t) => {
   const withHelper = { [exercise]: importsHelper, '01-roles/helper.ts': unmarked(helper) };
 
-  assertRefused(t, { [exercise]: unmarked(solution) }, `grade ${exercise} --out result.json`);
-  assertRefused(t, withHelper, `grade ${exercise} --out result.json`);
+  assertRefusedOrNotFinal(t, { [exercise]: unmarked(solution) }, `grade ${exercise}`);
+  assertRefusedOrNotFinal(t, withHelper, `grade ${exercise}`);
   assertRefused(t, { [exercise]: unmarked(solution) }, `watch 1 ${exercise} --once`);
   t.end();
 });
 
-test('a capstone in UTF-16 without a mark gets no result, in any language', { skip }, (t) => {
-  const command = 'grade capstone . --allow-unsandboxed --out result.json';
+test('a capstone in UTF-16 without a mark gets no final result, in any language', { skip }, (t) => {
+  const command = 'grade capstone . --allow-unsandboxed';
 
-  assertRefused(t, { 'raft.ts': unmarked(solution) }, command);
-  assertRefused(t, { 'raft.py': unmarked(python) }, command);
-  assertRefused(
+  assertRefusedOrNotFinal(t, { 'raft.ts': unmarked(solution) }, command);
+  assertRefusedOrNotFinal(t, { 'raft.py': unmarked(python) }, command);
+  assertRefusedOrNotFinal(
     t,
     { 'raft.py': `import a.log\n${python}`, 'a/log.py': unmarked('term = 1') },
     command,
   );
-  assertRefused(t, { 'raft.go': unmarked(go) }, command);
+  assertRefusedOrNotFinal(t, { 'raft.go': unmarked(go) }, command);
   t.end();
 });
 

@@ -45,7 +45,7 @@ const createProject = (files: object) =>
   );
 
 test(
-  'grade builds only the files that a program needs, and the database can load the binary',
+  "grade and watch build only the files that a program needs, and the database loads watch's binary",
   { skip },
   async (t) => {
     for (const [label, files] of Object.entries({ splitInTwo, besideDraft, withBuildTags })) {
@@ -55,7 +55,8 @@ test(
 
       t.match(stdout, /raft.go passes Elect/, label);
 
-      // The database command runs a student's node from the binary that the grading has left.
+      // The database command runs a student's node from the binary that `watch` has left.
+      runCliIn(project, ['watch', 'capstone', 'elect', '--once']);
       const binary = join(project, 'capstone/raft');
       const { rules, stop } = await loadChosenNode({ exec: quoteForShell(binary) });
       const { state } = rules.step(rules.init('A', []), { type: 'ElectionTimeout' });
