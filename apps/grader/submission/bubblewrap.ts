@@ -8,6 +8,7 @@ import { isAbsolute } from 'node:path';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { pythonRestartScript } from '../../../lib/grader/child-process/start-over.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import type { Budgets } from './confine/budget.ts';
 import { listWordsToCloseInheritedFiles } from './confine/inherited-files.ts';
 import { listSystemPaths, planMounts } from './confine/mounts.ts';
 import type { Toolchain } from './confine/toolchain-files.ts';
@@ -17,6 +18,8 @@ import { readOutputLines } from './toolchains.ts';
 export interface Sandbox {
   /** What a program must not see, even if it lies inside a mounted folder. */
   readonly hiddenPaths: readonly string[];
+  /** Replaces the default budgets. Tests pass small ones. */
+  readonly budgets?: Budgets;
 }
 
 export interface SandboxContents {
@@ -90,6 +93,25 @@ export function tryInSandbox(
   });
   if (status === 0) return undefined;
   return error?.message ?? (stderr.trim().split('\n')[0] || `exit code ${status}`);
+}
+
+/** Bash calls the option -u, and dash calls it -p. Threads count as processes. */
+const formatProcessLimit = (count: number) =>
+  `{ ulimit -u ${count} || ulimit -p ${count}; } 2>/dev/null`;
+
+let countsProcessesPerSandbox: boolean | undefined;
+
+/**
+ * Returns a line for a script in a sandbox, which has the system refuse processes beyond this
+ * count. The line is empty where the user's processes outside would count, too, as before Linux
+ * 5.14. The limit never binds root.
+ */
+export function limitProcessesIfSafe(count: number): string {
+  // Node.js alone has more than 5 threads, so if ours count, the shell can't start its subshell.
+  const script = `${formatProcessLimit(5)} && (:) && :`;
+  const noTools = findToolchain([], []);
+  countsProcessesPerSandbox ??= tryInSandbox(script, noTools, { hiddenPaths: [] }) === undefined;
+  return countsProcessesPerSandbox ? `${formatProcessLimit(count)}\n` : '';
 }
 
 let trial: { readonly problem: string | undefined } | undefined;

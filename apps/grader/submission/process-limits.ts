@@ -1,10 +1,11 @@
 // Prepares a student's program to run "confined": in a temporary folder, with a cleanup afterward,
 // and, if the grader has found it, under limits on CPU time, memory, and file size. That stops
 // accidents. Unless it also gets a sandbox (bubblewrap.ts), the program has the rights of the user
-// who grades it. On Windows, the build has a timeout, but the limits don't apply.
+// who grades it, and no budgets (confine/budget.ts). On Windows, the build has a timeout, but the
+// limits don't apply.
 
-import { cpSync, lstatSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { cpSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
@@ -16,8 +17,9 @@ import type { LocatedFile } from '../intake/contents.ts';
 import type { IntakeFile } from '../intake/items.ts';
 import { NotRunError } from '../intake/items.ts';
 import type { Sandbox } from './bubblewrap.ts';
+import { planCopy, writeCopy } from './confine/copy-folder.ts';
 import { toRealPath } from './confine/mounts.ts';
-import { findGoCompanions, nameOnDisk, readSources } from './confine/read-sources.ts';
+import { nameOnDisk } from './confine/read-sources.ts';
 import { listWords, wrapInSandbox } from './confine/sandboxed-commands.ts';
 import {
   fillTemporaryFolder,
@@ -33,15 +35,19 @@ import {
 
 /**
  * The limits for each process of a Raft node. A node needs about 10 MB, and all its answers in
- * one stage of the capstone may take 120 s together.
+ * one stage of the capstone may take 120 s together. A file may be larger than the disk budget,
+ * so that in a sandbox, it is the budget that stops a program, and says why.
  */
-const nodeLimits = { cpuSeconds: 150, memoryMegabytes: 250, fileMegabytes: 20 };
+const nodeLimits = { cpuSeconds: 150, memoryMegabytes: 250, fileMegabytes: 1000 };
 
 /**
  * The limits for each process of Go's compiler. With an empty cache, it has to compile the
  * standard library first.
  */
 const buildLimits = { cpuSeconds: 120, memoryMegabytes: 2000, fileMegabytes: 200 };
+
+/** A `--build` that never ends must not hold up the class. */
+const maxCustomBuildSeconds = 600;
 
 export interface ConfinedProgram {
   readonly program: ExternalProgram;
@@ -62,7 +68,10 @@ interface Setup {
   readonly goBuilds: readonly string[][];
 }
 
-/** `name` is for messages. Throws NotRunError if this computer lacks the program's language. */
+/**
+ * `name` is for messages. The copy lacks the `privatePaths` that lie inside the program's folder.
+ * Throws NotRunError if this computer lacks the program's language.
+ */
 export async function confineProgram(
   found: LocatedFile,
   name: string,
@@ -79,15 +88,12 @@ export async function confineProgram(
     );
   }
 
-  const companions = isGo ? await findGoCompanions(found) : [];
-  const sources = await readSources(found, companions);
+  const contents = await planCopy(found, isGo, privatePaths);
+  const companions = contents.goCompanions;
 
   const { filled, close } = await fillTemporaryFolder(async (home) => {
     const folder = join(home, 'program');
-    for (const [path, bytes] of sources) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), bytes);
-    }
+    await writeCopy(contents, folder);
 
     const pathOf = (file: IntakeFile) => join(folder, nameOnDisk(file));
     const common = { folder, file: name, version: readToolVersion(tool) };
@@ -113,7 +119,8 @@ export async function confineProgram(
 
 /**
  * Prepares the commands of `--exec` and `--build` to run in a sandbox, in a fresh copy of `folder`.
- * They get no limits, because we don't know what their language needs.
+ * They get the sandbox's budgets, but no limits on a process's memory or CPU time, because we don't
+ * know what their language needs.
  */
 export async function confineCommands(
   folder: string,
@@ -128,9 +135,21 @@ export async function confineCommands(
     const hasGoFiles = readdirSync(copy).some((name) => /^go\.mod$|\.go$/.test(name));
     const named = [commands.build ?? '', commands.command].flatMap(listWords);
     const tools = [...named, 'python3', 'node', ...(hasGoFiles ? ['go'] : [])];
+    const { command, loop, build, ...rest } = await wrapInSandbox(
+      commands,
+      { root, tools },
+      sandbox,
+    );
+    const limits = setFileLimits(nodeLimits);
     return {
       ...commands,
-      ...(await wrapInSandbox(commands, { root, tools }, sandbox)),
+      ...rest,
+      command: limits + command,
+      ...(loop !== undefined && { loop: limits + loop }),
+      ...(build !== undefined && {
+        build: limits + build,
+        maxBuildSeconds: commands.maxBuildSeconds ?? maxCustomBuildSeconds,
+      }),
       folder: copy,
     };
   });
@@ -169,7 +188,7 @@ async function buildSandboxedCommands(setup: Setup, sandbox: Sandbox) {
 
   const toolCheck = isGo ? `${tool} tool compile -V` : `${tool} -c pass`;
   const tools = [isGo ? 'go' : 'python3'];
-  const { command, loop, build, env } = await wrapInSandbox(
+  const { command, loop, build, env, budgetFile } = await wrapInSandbox(
     scripts,
     { root, tools, toolCheck },
     sandbox,
@@ -182,6 +201,7 @@ async function buildSandboxedCommands(setup: Setup, sandbox: Sandbox) {
       maxBuildSeconds: buildLimits.cpuSeconds,
     }),
     env,
+    budgetFile,
   };
 }
 
@@ -248,16 +268,18 @@ function withLimits(
 
 /** Returns the lines that put the rest of a shell script under these limits. */
 function setLimits({ cpuSeconds, memoryMegabytes, fileMegabytes }: typeof nodeLimits): string {
-  // A shell counts memory in KiB, and files in blocks of 512 bytes.
+  // A shell counts memory in KiB.
   return [
-    'ulimit -c 0',
     `ulimit -t ${cpuSeconds}`,
     // Go reserves far more addresses than it uses, so -v would not let it start. macOS may refuse
     // -d, and its complaint must not be taken for the program's.
     `ulimit -d ${1024 * memoryMegabytes} 2>/dev/null`,
-    `ulimit -f ${2048 * fileMegabytes}`,
-    '',
+    setFileLimits({ fileMegabytes }),
   ].join('\n');
 }
+
+/** Forbids core dumps, and limits the size of files, which a shell counts in 512-byte blocks. */
+const setFileLimits = ({ fileMegabytes }: { fileMegabytes: number }) =>
+  `ulimit -c 0\nulimit -f ${2048 * fileMegabytes}\n`;
 
 const toShellWord = (path: string) => quoteForShell(`./${basename(path)}`);

@@ -7,7 +7,15 @@ import { basename, join } from 'node:path';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { NotRunError } from '../../intake/items.ts';
 import type { Sandbox } from '../bubblewrap.ts';
-import { listSandboxWords, tryInSandbox } from '../bubblewrap.ts';
+import { limitProcessesIfSafe, listSandboxWords, tryInSandbox } from '../bubblewrap.ts';
+import type { SandboxKind } from './budget.ts';
+import {
+  budgetFilesIn,
+  budgetVariable,
+  defaultBudgets,
+  formatBudgetLabel,
+  watchBudgets,
+} from './budget.ts';
 import { copyStandardCache } from './go-cache.ts';
 import { markerVariable } from '../../../../lib/grader/child-process/temporary-folder.ts';
 import { findExecutable, findToolchain } from './toolchain-files.ts';
@@ -40,7 +48,13 @@ export function listWords(script: string): string[] {
 
 const isGo = (name: string) => basename(name) === 'go';
 
-/** Returns the wrapped scripts, and the variables for the shell that starts the sandbox. */
+/** If memory runs out anyway, the system should kill a program, and not the grader. */
+const volunteerForKill = '{ echo 1000 > /proc/self/oom_score_adj; } 2>/dev/null';
+
+/**
+ * Returns the wrapped scripts, the variables for the shell that starts the sandbox, and the file
+ * that will name an exceeded budget. The program's files must be in place.
+ */
 export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandbox: Sandbox) {
   const { root, tools, toolCheck } = setup;
   const toolchain = findToolchain(tools, sandbox.hiddenPaths);
@@ -60,8 +74,22 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
   const env = { HOME: home, TMPDIR: home, LANG: 'C.UTF-8', PYTHONUTF8: '1', ...goEnv };
   const contents = { toolchain, writableFolders: [folder, home], workingFolder: folder, env };
   const words = listSandboxWords(contents, sandbox);
-  const wrap = (script: string, ...options: string[]) =>
-    `exec ${[...words, ...options, '--', '/bin/sh', '-c', script].map(quoteForShell).join(' ')}`;
+
+  const { budgets = defaultBudgets } = sandbox;
+  const { budgetFile, stopFile } = budgetFilesIn(root);
+  watchBudgets(root, contents.writableFolders, budgets);
+
+  function wrap(kind: SandboxKind, script: string, ...options: string[]): string {
+    const label = ['--setenv', budgetVariable, formatBudgetLabel(kind, root)];
+    // This slows down a program that multiplies faster than we measure.
+    const limited = limitProcessesIfSafe(2 * budgets[kind].threads) + script;
+    const allWords = [...words, ...label, ...options, '--', '/bin/sh', '-c', limited];
+    return [
+      `[ -e ${quoteForShell(stopFile)} ] && ${failForBudget(root)}`,
+      volunteerForKill,
+      `exec ${allWords.map(quoteForShell).join(' ')}`,
+    ].join('\n');
+  }
 
   const { command, loop, build } = scripts;
   // A command such as `go run .` still needs the cache.
@@ -70,25 +98,37 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
   return {
     // A node already has a session without a terminal. With another one, it could outlive its
     // process group, if that is killed while the sandbox starts.
-    command: wrap(command),
-    ...(loop !== undefined && { loop: wrap(loop) }),
+    command: wrap('node', command),
+    ...(loop !== undefined && { loop: wrap('node', loop) }),
     // A build would share the grader's terminal, and could type into it.
     ...(build !== undefined && {
-      build: buildOnce(wrap(build, '--new-session'), root, afterBuild),
+      build: buildOnce(wrap('build', build, '--new-session'), root, afterBuild),
     }),
     // The outer shell starts among the student's files, so it must not look for any program or
     // library there. The marker lets the cleanup find the sandbox, whatever the program does.
     env: { PATH: '/usr/bin:/bin:/run/current-system/sw/bin', [markerVariable]: root },
+    budgetFile,
   };
 }
+
+/** Returns a command that ends a script with the sentence about the exceeded budget. */
+const failForBudget = (root: string) =>
+  `{ cat ${quoteForShell(budgetFilesIn(root).budgetFile)} >&2; exit 1; }`;
 
 /** Each milestone asks for a build, and several may do so at once. One success is enough. */
 function buildOnce(build: string, root: string, afterBuild: string): string {
   const [lock, done] = ['lock', 'built'].map((name) => quoteForShell(join(root, name)));
+  const budgetFile = quoteForShell(budgetFilesIn(root).budgetFile);
+  // No node runs before the build has succeeded, so the file can only be about the build.
+  const failIfOverBudget = `[ -e ${budgetFile} ] && ${failForBudget(root)}`;
   return [
     `exec 9> ${lock}; flock 9`,
     `[ -e ${done} ] && exit`,
-    `(${build}) 9>&- || exit`,
+    failIfOverBudget,
+    `(${build}) 9>&-`,
+    'status=$?',
+    failIfOverBudget,
+    '[ $status = 0 ] || exit $status',
     afterBuild,
     `: > ${done}`,
   ].join('\n');

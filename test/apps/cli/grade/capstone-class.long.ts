@@ -164,7 +164,8 @@ test('a program is stopped at its limits, and leaves no process or file', needsL
   const home = createFolderWith({
     'class/memory/raft.py': `bytearray(400_000_000)\n${failIfReached}`,
     'class/output/raft.py': "print('x' * 500_000)",
-    'class/disk/raft.py': `open('big', 'w').write('x' * 30_000_000)\n${failIfReached}`,
+    // This file is one large hole, and so takes no space.
+    'class/disk/raft.py': `open('big', 'w').truncate(1_100_000_000)\n${failIfReached}`,
     // This one imports a file of its own, which tries to reveal the grader's variable SECRET.
     'class/helper/raft.py': 'from parts.say import say\nsay()',
     'class/helper/parts/say.py':
@@ -184,8 +185,8 @@ print(child.pid, file=open('${pidFile}', 'a'))`,
     memory: /MemoryError/,
     // "… the program printed this before it got a request: xxxx…"
     output: /printed (more than|this before)/,
-    // "File too large (the size limit is 20 MB per file)"
-    disk: /File too large.*20 MB/,
+    // "File too large (the size limit is 1000 MB per file)"
+    disk: /File too large.*1000 MB/,
     helper: /Exception: none/,
     sleeper: /did not print a line within 10 s/,
     // "./raft.go:3:15: undefined: missing"
