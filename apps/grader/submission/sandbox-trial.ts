@@ -2,6 +2,7 @@
 // library in the home folder. Every submission would then get 0 points. So this file tries the
 // commands in the sandbox first, and refuses to grade if they don't work there.
 
+import { existsSync } from 'node:fs';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
@@ -72,7 +73,14 @@ export async function assertSomeProgramStarts(
   );
 }
 
-/** A program has started if it can be built, and answers its first request. */
+/** Only a sandboxed program has a `budgetFile`. */
+const hasExceededBudget = (submitted: FoundProgram['submitted']) =>
+  'budgetFile' in submitted && existsSync(String(submitted.budgetFile));
+
+/**
+ * A program has started if it can be built, and answers its first request. One that exceeds a
+ * budget has also run, and is graded for that.
+ */
 async function findStartFailure({ submitted }: FoundProgram): Promise<string | undefined> {
   let crashLocation: SourceLocation | undefined;
   try {
@@ -90,6 +98,7 @@ async function findStartFailure({ submitted }: FoundProgram): Promise<string | u
       error instanceof LimitError ||
       error instanceof ContractError;
     if (!isProgramsFailure) throw error;
+    if (hasExceededBudget(submitted)) return undefined;
 
     const location = error instanceof ProgramError ? error.location : crashLocation;
     return location ? `${location.file}:${location.line}: ${error.message}` : error.message;

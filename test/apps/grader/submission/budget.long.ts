@@ -13,6 +13,7 @@ import {
   confineCommands,
   confineProgram,
 } from '../../../../apps/grader/submission/process-limits.ts';
+import { assertSomeProgramStarts } from '../../../../apps/grader/submission/sandbox-trial.ts';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { createFolderWith } from '../handed-in.ts';
@@ -119,6 +120,15 @@ test('a build that exceeds its budget fails with that reason', needsSandbox, asy
 
   t.match(error.message, /the program's build exceeded its budget of 16 processes/);
   t.equal(program.maxBuildSeconds, 600);
+});
+
+test("exceeding a budget at the start isn't blamed on the sandbox", needsSandbox, async (t) => {
+  const submitted = await confine(t, { command: `head -c 3000000 /dev/zero > a; ${wait}` });
+  const submission = { title: 'ada', exercises: new Map([['elect', { submitted }]]) };
+
+  await assertSomeProgramStarts([async () => submission]);
+
+  t.equal(readBudgetFile(submitted), diskSentence);
 });
 
 test('a program is not run if the disk has no room for its budget', needsSandbox, async (t) => {
