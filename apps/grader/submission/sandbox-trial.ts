@@ -2,7 +2,7 @@
 // library in the home folder. Every submission would then get 0 points. So this file tries the
 // commands in the sandbox first, and refuses to grade if they don't work there.
 
-import { existsSync } from 'node:fs';
+import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
@@ -73,9 +73,8 @@ export async function assertSomeProgramStarts(
   );
 }
 
-/** Only a sandboxed program has a `budgetFile`. */
 const hasExceededBudget = (submitted: FoundProgram['submitted']) =>
-  'budgetFile' in submitted && existsSync(String(submitted.budgetFile));
+  'command' in submitted && readExceededBudget(submitted.budgetFile) !== undefined;
 
 /**
  * A program has started if it can be built, and answers its first request. One that exceeds a

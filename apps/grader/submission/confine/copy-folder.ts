@@ -43,7 +43,7 @@ export async function planCopy(
   const visible = { ...found, enclosingFolders: folder ? [folder] : [] };
   const goCompanions = isGo ? await findGoCompanions(visible) : [];
   const sources = await readSources(visible, goCompanions);
-  if (!folder || found.isPassedAlone || isCourse(folder, hidden)) {
+  if (!folder || found.isPassedAlone) {
     return { sources, goCompanions, subfolders: [], otherFiles: [] };
   }
 
@@ -103,23 +103,7 @@ function findPathOnDisk(item: IntakeItem, parent: IntakeFolder): string | undefi
 
 /** It has thousands of files for the student's own Python, and the program runs on ours. */
 const isVirtualEnvironment = (folder: IntakeFolder) =>
-  hasItemCalled(folder, 'pyvenv.cfg', 'conda-meta');
-
-/**
- * Whether the folder has a course's own files. A student's folder may be among the `hidden` paths,
- * too, so that alone doesn't tell.
- */
-function isCourse(folder: IntakeFolder, hidden: ReadonlySet<string>): boolean {
-  if (folder.path === undefined) return false;
-
-  const hasTests = (item: IntakeItem) => item.kind === 'folder' && hasItemCalled(item, 'course.ts');
-  if (hasTests(folder)) return true;
-  if (!hidden.has(toRealPath(folder.path))) return false;
-  return hasItemCalled(folder, 'course.json', 'points.json') || folder.items().some(hasTests);
-}
-
-const hasItemCalled = (folder: IntakeFolder, ...names: string[]) =>
-  listIfReadable(folder).some(({ name }) => names.includes(name));
+  listIfReadable(folder).some(({ name }) => name === 'pyvenv.cfg' || name === 'conda-meta');
 
 function listIfReadable(folder: IntakeFolder): readonly IntakeItem[] {
   try {

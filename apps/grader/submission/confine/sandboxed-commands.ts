@@ -85,7 +85,7 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
     const limited = limitProcessesIfSafe(2 * budgets[kind].threads) + script;
     const allWords = [...words, ...label, ...options, '--', '/bin/sh', '-c', limited];
     return [
-      `[ -e ${quoteForShell(stopFile)} ] && ${failForBudget(root)}`,
+      `[ -e ${quoteForShell(stopFile)} ] && exit 1`,
       volunteerForKill,
       `exec ${allWords.map(quoteForShell).join(' ')}`,
     ].join('\n');
@@ -111,24 +111,16 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
   };
 }
 
-/** Returns a command that ends a script with the sentence about the exceeded budget. */
-const failForBudget = (root: string) =>
-  `{ cat ${quoteForShell(budgetFilesIn(root).budgetFile)} >&2; exit 1; }`;
-
 /** Each milestone asks for a build, and several may do so at once. One success is enough. */
 function buildOnce(build: string, root: string, afterBuild: string): string {
   const [lock, done] = ['lock', 'built'].map((name) => quoteForShell(join(root, name)));
   const budgetFile = quoteForShell(budgetFilesIn(root).budgetFile);
-  // No node runs before the build has succeeded, so the file can only be about the build.
-  const failIfOverBudget = `[ -e ${budgetFile} ] && ${failForBudget(root)}`;
   return [
     `exec 9> ${lock}; flock 9`,
     `[ -e ${done} ] && exit`,
-    failIfOverBudget,
-    `(${build}) 9>&-`,
-    'status=$?',
-    failIfOverBudget,
-    '[ $status = 0 ] || exit $status',
+    // A build that has exceeded a budget would only do so again.
+    `[ -e ${budgetFile} ] && exit 1`,
+    `(${build}) 9>&- || exit`,
     afterBuild,
     `: > ${done}`,
   ].join('\n');

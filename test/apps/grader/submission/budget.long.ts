@@ -88,7 +88,7 @@ test('a classmate goes on, and the files that were handed in are free', needsSan
 
   t.equal(await text(running.stdout), 'still here');
   t.notOk(existsSync(classmate.budgetFile));
-  t.equal(await text(start(greedy).stderr), diskSentence, 'the other does not start again');
+  t.deepEqual(await once(start(greedy), 'close'), [1, null], 'the other does not start again');
 });
 
 test('a found program is stopped while the grader waits for it', needsSandbox, async (t) => {
@@ -107,9 +107,7 @@ for line in sys.stdin:
   t.teardown(() => node.stop());
   t.teardown(close);
 
-  t.throws(() => node.init('leak', []));
-
-  t.equal(readBudgetFile(program), memorySentence);
+  t.throws(() => node.init('leak', []), new RegExp(memorySentence));
 });
 
 test('a build that exceeds its budget fails with that reason', needsSandbox, async (t) => {

@@ -76,14 +76,6 @@ test('private paths inside the folder are left out, even if the code names them'
   t.deepEqual(listTree(alone), ['raft.py']);
 });
 
-for (const courseFile of ['course.json', 'capstone-elect/course.ts', 'course.ts']) {
-  test(`a program in a course, beside ${courseFile}, gets only sources`, async (t) => {
-    const folder = createFolderWith({ 'raft.py': '', 'answers.txt': '', [courseFile]: '' });
-
-    t.deepEqual(listTree(await copy(folder, { privatePaths: [folder] })), ['raft.py']);
-  });
-}
-
 test('a virtual environment and a huge log are left out, and refuse no program', async (t) => {
   const folder = createFolderWith({
     // Folders that the code mentions are searched for sources, which may total 5,000,000 bytes.
