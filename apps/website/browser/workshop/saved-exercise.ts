@@ -2,9 +2,17 @@
 // it has the turn (see writing-turn.ts), and only if the edit began from the text that is saved.
 // Two texts are never merged: an edit that can't be saved under these rules becomes a copy (see
 // unsaved-copies.ts), and the tab shows the saved text again.
+//
+// A page may be left while an edit still waits for the turn. That edit is "interrupted". It becomes
+// a copy, too, but the next page with this exercise resumes it, unless the saved text has changed.
 
 import { exerciseStorageKey } from '../platform/exercise-results.ts';
-import { readStorage, removeFromStorage, writeStorage } from '../platform/storage.ts';
+import {
+  readStorage,
+  readStoredObject,
+  removeFromStorage,
+  writeStorage,
+} from '../platform/storage.ts';
 import { tickMs } from './pause-detector.ts';
 import { UnsavedCopies } from './unsaved-copies.ts';
 import { WritingTurn } from './writing-turn.ts';
@@ -22,6 +30,7 @@ interface Listener {
 export class SavedExercise {
   readonly copies: UnsavedCopies;
   private readonly key: string;
+  private readonly interruptedKey: string;
   private readonly blankText: string;
   private readonly listener: Listener;
   private readonly turn: WritingTurn;
@@ -37,6 +46,7 @@ export class SavedExercise {
   /** `shownText` is what the student has last seen of the exercise. */
   constructor(exercise: string, blankText: string, shownText: string, listener: Listener) {
     this.key = exerciseStorageKey(exercise);
+    this.interruptedKey = `interrupted:${exercise}`;
     this.blankText = blankText;
     this.baseText = shownText;
     this.listener = listener;
@@ -47,7 +57,23 @@ export class SavedExercise {
     addEventListener('storage', () => this.update(), { signal });
     addEventListener('pagehide', () => this.leave(), { signal });
     // A page in the browser's back/forward cache gets no storage events.
-    addEventListener('pageshow', () => this.update(), { signal });
+    addEventListener('pageshow', () => this.resume(), { signal });
+  }
+
+  /** Shows the saved text, or an interrupted edit of it, which is then saved. */
+  resume(): void {
+    this.update();
+    if (this.unsavedText !== undefined) return;
+
+    const { baseText, text } = readStoredObject(this.interruptedKey);
+    removeFromStorage(this.interruptedKey);
+    // The student may have deleted the copy in another tab.
+    const copy = this.copies.list().find((each) => each.text === text);
+    if (!copy || baseText !== this.baseText) return;
+
+    this.copies.remove(copy);
+    this.listener.onText(copy.text);
+    this.save(copy.text);
   }
 
   /** Starts the handover early, so that it is over when the student types. */
@@ -98,6 +124,11 @@ export class SavedExercise {
 
   private leave(): void {
     this.update();
+
+    if (this.unsavedText !== undefined) {
+      const edit = { baseText: this.baseText, text: this.unsavedText };
+      writeStorage(this.interruptedKey, JSON.stringify(edit));
+    }
     this.endTurn();
   }
 

@@ -34,15 +34,15 @@ export function useSavedExercise(
         onText: show,
         onOutcome(outcome) {
           setRefused(outcome === 'refused');
-          if (outcome === 'copied') showCopies();
+          showCopies();
           // A check may end before the handover does.
           if (outcome === 'saved' && checked) saveVerdict(exercise, checked.text, checked.verdict);
         },
       });
+      saved.resume();
       showCopies();
       onStorageChange(showCopies);
 
-      saved.update();
       if (document.hasFocus()) saved.requestTurn();
       addEventListener('focus', () => saved?.requestTurn());
     };

@@ -158,7 +158,26 @@ visit(
 );
 
 visit(
-  'keys typed while a frozen tab has the turn are saved, or kept as a copy if the page is left',
+  'a key typed in a lone, lagging tab right before a reload is in the editor afterward',
+  inOwnTabs,
+  async (t, _, page, { address }) => {
+    const tab = await openTab(page, address);
+    await replaceEditorText(tab, '// A');
+    await waitForSavedText(tab, '// A');
+
+    const release = await keepBusy(tab, `${pressEnter}; dispatchEvent(new Event('pagehide'))`);
+    await release();
+    await tab.reload();
+    await waitForCode(tab, '// A');
+
+    t.equal(await readEditorText(tab), '// A\n');
+    t.deepEqual(await readCopies(tab), []);
+    await waitForSavedText(tab, '// A\n');
+  },
+);
+
+visit(
+  'a key typed right before the page is left becomes a copy if the exercise changes meanwhile',
   inOwnTabs,
   async (t, _, page, { address }) => {
     const [first, second] = await openTabsOnTwoLines(page, address);
@@ -166,6 +185,7 @@ visit(
 
     // The page is left in the same task as the key, and so surely before the wait is over.
     await second.evaluate(`${pressEnter}; dispatchEvent(new Event('pagehide'))`);
+    await second.evaluate(`localStorage.setItem('exercise:${voting.name}', '// newer')`);
     await second.reload();
     await second.getByText('in a copy').waitFor();
     t.deepEqual(await readCopies(second), ['\n// A\n// B']);
@@ -179,7 +199,7 @@ visit(
 
     await second.getByRole('button', { name: 'Swap with the copy' }).click();
     await waitForSavedText(second, '\n// A\n// B');
-    t.deepEqual(await readCopies(second), ['// A\n// B']);
+    t.deepEqual(await readCopies(second), ['// newer']);
 
     second.once('dialog', (dialog) => dialog.accept());
     await second.getByRole('button', { name: 'Delete the copy' }).click();
