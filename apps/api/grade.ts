@@ -198,10 +198,13 @@ export async function gradeFile(
     ]);
 
   const { withSurroundings } = await import('../grader/submission/sandbox-policy.ts');
-  const privatePaths = [...withSurroundings(path), courseFolder, runsFolder].filter(
-    (each) => each !== undefined,
-  );
-  const scope = { chapters: listStages(against), isCapstone: against === capstone, privatePaths };
+  const gradersFolders = [courseFolder, runsFolder].filter((each) => each !== undefined);
+  const scope = {
+    chapters: listStages(against),
+    isCapstone: against === capstone,
+    privatePaths: [...withSurroundings(path), ...gradersFolders],
+    gradersFolders,
+  };
   const course = await loadCourse(courseFolder, scope.chapters, seed);
   const submission = await openSubmissionAtPath(path, scope);
 

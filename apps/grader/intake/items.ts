@@ -32,6 +32,8 @@ export interface IntakeFolder {
   /** Where it is, if it is on disk. */
   readonly path?: string;
   items(): readonly IntakeItem[];
+  /** In an archive, the subfolders without any file. They aren't among the `items`. */
+  emptyFolders?(): readonly IntakeFolder[];
 }
 
 /**
@@ -134,11 +136,11 @@ export const isSupportedArchive = (item: IntakeItem): boolean =>
 export const withoutArchiveExtension = (name: string): string =>
   name.replace(/\.zip$/i, '').replace(tarExtensionPattern, '');
 
-/** A file in an archive. */
+/** A file in an archive, or without an `item`, the innermost of its `folders`. */
 export interface ArchiveEntry {
   /** The names of the folders around it, the outermost first. */
   readonly folders: readonly string[];
-  readonly item: IntakeItem;
+  readonly item?: IntakeItem;
 }
 
 /** Splits a path in an archive. It drops `..`, so that no path leads out of its folder. */
@@ -151,13 +153,13 @@ export function buildArchiveFolder(
   files: readonly ArchiveEntry[],
   depth = 0,
 ): IntakeFolder {
-  const items = () => {
+  const split = () => {
     const directItems: IntakeItem[] = [];
     const filesBySubfolder = new Map<string, ArchiveEntry[]>();
     for (const file of files) {
       const subfolder = file.folders[depth];
       if (subfolder === undefined) {
-        directItems.push(file.item);
+        if (file.item) directItems.push(file.item);
         continue;
       }
       const siblings = filesBySubfolder.get(subfolder) ?? [];
@@ -165,10 +167,12 @@ export function buildArchiveFolder(
       filesBySubfolder.set(subfolder, siblings);
     }
 
-    const subfolders = [...filesBySubfolder].map(([subfolder, entries]) =>
-      buildArchiveFolder(subfolder, entries, depth + 1),
-    );
-    return [...directItems, ...subfolders].sort(byItemName);
+    const empty: IntakeFolder[] = [];
+    for (const [subfolder, entries] of filesBySubfolder) {
+      const list = entries.some(({ item }) => item) ? directItems : empty;
+      list.push(buildArchiveFolder(subfolder, entries, depth + 1));
+    }
+    return { items: directItems.sort(byItemName), empty };
   };
-  return { kind: 'folder', name, items };
+  return { kind: 'folder', name, items: () => split().items, emptyFolders: () => split().empty };
 }

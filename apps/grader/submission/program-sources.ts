@@ -5,7 +5,7 @@ import type { Dirent } from 'node:fs';
 import { join, parse, relative } from 'node:path';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import { NotRunError } from '../intake/items.ts';
+import { NeedsRepairError } from '../intake/items.ts';
 import { decodeSubmittedText } from '../intake/sources.ts';
 
 const isSource = ({ name }: Dirent) => /\.(py|go)$/.test(name);
@@ -39,7 +39,7 @@ export function mayImportPythonFile(code: string, path: string): boolean {
 }
 
 /**
- * Throws NotRunError if the program that `command` starts may need a source file in UTF-16. Python
+ * Throws NeedsRepairError if the program that `command` starts may need a source file in UTF-16. Python
  * and Go would report a syntax error instead, which costs all points. We can't convert the file,
  * because the program runs in the user's own folder.
  */
@@ -60,7 +60,7 @@ export function assertSourcesDecodable(programFolder: string, command: string): 
     const bytes = readBytes(path);
     decodeSubmittedText(bytes, name);
     if (isUtf16(bytes)) {
-      throw new NotRunError(
+      throw new NeedsRepairError(
         `The file ${sanitizeLine(name)} is in UTF-16, which Python and Go cannot read, so the program was not run. Save the file as UTF-8.`,
       );
     }

@@ -90,7 +90,7 @@ function withoutUnwantedItems(folder: IntakeFolder, hidden: ReadonlySet<string>)
     wanted ??= listWanted();
     return wanted;
   }
-  return { ...folder, items };
+  return { ...folder, items, emptyFolders: () => [] };
 }
 
 /** Without its prefix from Canvas, `doe_12_34_..` would name the folder above the copy. */
@@ -107,7 +107,7 @@ const isVirtualEnvironment = (folder: IntakeFolder) =>
 
 function listIfReadable(folder: IntakeFolder): readonly IntakeItem[] {
   try {
-    return folder.items();
+    return [...folder.items(), ...(folder.emptyFolders?.() ?? [])];
   } catch (error) {
     if (isUnusableItemError(error)) return [];
     throw error;

@@ -1,5 +1,6 @@
 // What the copy of a Python or Go program holds.
 
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
@@ -36,6 +37,21 @@ test('a program in a zip file gets its own folder, and nothing above it', async 
   const folder = createFolderWith({ 'work.zip': await zipFiles(files) });
 
   t.deepEqual(listTree(await copy(folder)), ['logs', 'logs/old.log', 'raft.py']);
+});
+
+test('an empty folder in a zip or tar file is copied', async (t) => {
+  const work = createFolderWith({ 'raft.py': '' });
+  mkdirSync(join(work, 'logs/nodes'), { recursive: true });
+  const archives = {
+    'work.zip': await zipFiles({ 'raft.py': '', 'logs/nodes/': '' }),
+    'work.tar': execFileSync('tar', ['-cf', '-', '.'], { cwd: work }),
+  };
+
+  for (const [name, bytes] of Object.entries(archives)) {
+    const paths = listTree(await copy(createFolderWith({ [name]: bytes })));
+
+    t.deepEqual(paths, ['logs', 'logs/nodes', 'raft.py'], name);
+  }
 });
 
 test("of a class's loose files, a copy has one student's, in their latest version", async (t) => {
