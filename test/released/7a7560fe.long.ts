@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { readPackageFile } from '../../lib/files/root.ts';
+import { readPackageFile } from '../../lib/files/root.ts';
 import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
 import { filesOf, runCli } from './files.ts';
@@ -41,14 +42,15 @@ test("`grade --continue` keeps the seed and the Canvas column of a class's old r
   const blank = stored('blank/chapters/01-roles/exercise.ts.gz');
   const download = createFolderWith({
     'ada_4001_90005_exercise.ts': blank,
-    'bob_4002_90006_exercise.ts': blank,
+    'bob_4002_90006_exercise.ts': readPackageFile('chapters/01-roles/roles.ts'),
   });
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types', '--out', out];
 
   const { stdout } = runCli('grade', download, ...flags);
 
-  // Bob has 7.76 points in the stored results, and his blank exercise earns none.
-  t.match(stdout, /bob: 7\.76 → 0/);
+  t.match(stdout, /bob: 7\.76 → 20/);
+  // Ada's blank exercise doesn't replace her earlier work, which is not in the download.
+  t.match(stdout, /ada: 20 → no grade/);
   t.doesNotMatch(stdout, /edited|your edits/, "no old file is mistaken for a teacher's edit");
   t.ok(readResult('summary.csv').includes(`,${seed},`), 'the seed is the same');
   t.match(readResult('canvas.csv'), /"Raft notebook: 01-roles"/);

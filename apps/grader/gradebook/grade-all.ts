@@ -4,47 +4,34 @@
 // A "download" is a folder or zip file of submissions, as a course platform exports it. A "row" is
 // the stored result of one submission. Read this file first, and then follow the phases:
 // 1. downloads.ts opens the downloads.
-// 2. regrading.ts plans what to grade. It asks latest-work.ts which work of each student counts.
-// 3. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
-// 4. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
+// 2. regrading.ts plans what to grade. It gets each student's uploads from latest-work.ts.
+// 3. counting-work.ts grades them until it knows which count, and combined-result.ts joins those.
+// 4. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
+// 5. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { gradeAndCloseSubmission } from '../capstone.ts';
-import { prepareReportForClass, listSubmissionReviewNotes } from './review-notes.ts';
-import { chooseCanvasColumn } from './canvas-column.ts';
-import { describeStudentAmbiguities } from './ambiguous-students.ts';
-import { recordProgramWrites } from './program-writes.ts';
-import type { Download } from './downloads.ts';
-import type { GradingSettings } from './fingerprints.ts';
-import { listGradeChanges, describeGradeChanges } from './grade-changes.ts';
-import type { StudentUpload } from '../intake/class-download.ts';
-import {
-  byItemName,
-  DoubtfulChoiceError,
-  NoWorkError,
-  SubmissionRefusedError,
-  NotRunError,
-} from '../intake/items.ts';
-import type { HashedUpload } from './latest-work.ts';
-import { openProgramInFolder } from '../submission/programs.ts';
-import { assertSomeProgramStarts } from '../submission/sandbox-trial.ts';
-import type { RegradingPlan } from './regrading.ts';
-import { planRegrading } from './regrading.ts';
-import type { ResultsFolder, StoredRow } from './results-folder.ts';
-import type { Submission } from '../submission/submissions.ts';
-import { emptySubmission, openSubmissionInFolder } from '../submission/submissions.ts';
-import type { GradebookEntry, GradebookRow } from './summary.ts';
-import {
-  buildGraderFailureRow,
-  buildGradebookRow,
-  formatGradebookTable,
-  buildUngradedRow,
-} from './summary.ts';
+import { byItemName } from '../intake/items.ts';
 import { computeThreadCount } from '../jobs/thread-count.ts';
-import type { Workers } from '../jobs/workers.ts';
+import { assertSomeProgramStarts } from '../submission/sandbox-trial.ts';
+import { describeStudentAmbiguities } from './ambiguous-students.ts';
+import { chooseCanvasColumn } from './canvas-column.ts';
+import { buildResultForDoubt, combineResults, identifyWork } from './combined-result.ts';
+import { findCountingWork } from './counting-work.ts';
+import type { Download } from './downloads.ts';
+import { listGradeChanges, describeGradeChanges } from './grade-changes.ts';
+import type { GradingBatch } from './grade-upload.ts';
+import { isDiskFull, openUpload } from './grade-upload.ts';
+import type { StudentUploads } from './latest-work.ts';
+import { describeReplacedUploads } from './latest-work.ts';
+import type { RegradingPlan } from './regrading.ts';
+import { isRowOf, planRegrading } from './regrading.ts';
+import type { StoredRow } from './results-folder.ts';
+import type { GradebookEntry, GradebookRow } from './summary.ts';
+import { formatGradebookTable, buildUngradedRow } from './summary.ts';
+import { listUploadsOfRow } from './work-history.ts';
 
 /** The outcome of a `grade` command. */
 export interface GradingOutcome {
@@ -54,13 +41,6 @@ export interface GradingOutcome {
   readonly ok: boolean;
   /** Whether the grader itself failed on some submission. */
   readonly isIncomplete?: boolean;
-}
-
-export interface GradingBatch extends GradingSettings {
-  readonly results: ResultsFolder;
-  /** Whether the submissions join the class that `results` already has, instead of replacing it. */
-  readonly isContinued: boolean;
-  readonly workers: Workers;
 }
 
 const saveIntervalMs = 1000;
@@ -80,13 +60,6 @@ export async function gradeAll(
   }
 }
 
-/**
- * Of an error on another thread, only the message arrives. Node.js begins it with the code. A full
- * quota is EDQUOT, which Node.js knows only by its number on Linux.
- */
-const isDiskFull = (error: unknown): error is Error =>
-  error instanceof Error && /^(ENOSPC|EDQUOT|Unknown system error -122): /.test(error.message);
-
 async function gradeIntoFolder(
   downloads: readonly Download[],
   batch: GradingBatch,
@@ -96,7 +69,7 @@ async function gradeIntoFolder(
   // `results.earlierRows` are the rows as this grading found them. `results.finishedRows` are those
   // of the last grading that was not interrupted, and so the grades that the teacher has seen.
   const plan = await planRegrading(downloads, results, batch, isContinued);
-  results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
+  results.assertSafeToOverwrite(plan.toGrade.flat().map(({ name }) => name));
   if (batch.asked.sandboxesCommands) await assertSomeUploadStarts(plan, batch);
 
   await results.beginGrading();
@@ -110,10 +83,22 @@ async function gradeIntoFolder(
   const entries = buildGradebookEntries(storedRows);
   const uploadAdvice = await results.replaceGradebooks(entries, column);
   results.finishGrading();
+  const uploads = storedRows.flatMap(listUploadsOfRow);
+  results.uploadResults.keepOnly(uploads.map(({ contentHash }) => contentHash));
 
   const rows = entries.map(([, row]) => row);
-  const leftOut = [...new Set(downloads.flatMap((each) => each.leftOut)), ...plan.superseded];
-  const classNotes = [...course.warnings, ...plan.reviewNotes];
+  const replaced = plan.students.map((each) =>
+    describeReplacedUploads(withOutcomes(each, storedRows), downloads),
+  );
+  const leftOut = [
+    ...new Set(downloads.flatMap((each) => each.leftOut)),
+    ...replaced.flatMap(({ superseded }) => superseded),
+  ];
+  const classNotes = [
+    ...course.warnings,
+    ...plan.reviewNotes,
+    ...replaced.flatMap(({ warnings }) => warnings),
+  ];
   const sections = [
     formatGradebookTable(rows, leftOut, classNotes),
     isContinued || results.earlierRows.length > 0 ? formatCounts(plan) : '',
@@ -132,19 +117,32 @@ async function gradeIntoFolder(
   };
 }
 
+/** Adds to a student's uploads what they count for, now that all are graded. */
+function withOutcomes(uploads: StudentUploads, rows: readonly StoredRow[]) {
+  const row = rows.find((each) => isRowOf(uploads, each));
+  if (!row || row.points === null) return [];
+
+  const judged = listUploadsOfRow(row);
+  return uploads.map((upload, position) => ({ ...upload, countsFor: judged[position]?.countsFor }));
+}
+
 /** Throws UsageError if the commands of `--exec` work for nobody in the sandbox. */
-async function assertSomeUploadStarts(
-  { kept, toGrade }: RegradingPlan,
-  batch: GradingBatch,
-): Promise<void> {
+async function assertSomeUploadStarts(plan: RegradingPlan, batch: GradingBatch): Promise<void> {
   // The same commands have passed this check before, so a late program that fails is at fault.
-  if (kept.some(({ wasSandboxed }) => wasSandboxed)) return;
+  const earlierRows = batch.isContinued ? batch.results.earlierRows : [];
+  if (earlierRows.some((row) => row.wasSandboxed && plan.isUpToDate(row))) return;
 
   const scratchFolder = mkdtempSync(join(tmpdir(), 'raft-start-'));
-  // If an upload can't be opened, its row will say why.
-  const openers = toGrade.map(
-    (upload) => () => openUpload(upload, batch, scratchFolder).catch(() => undefined),
-  );
+  const uploads = plan.toGrade.flat().flatMap(({ files }) => files ?? []);
+  const openers = uploads.map((upload) => async () => {
+    try {
+      return (await openUpload(upload, batch, scratchFolder)).submission;
+    } catch (error) {
+      if (isDiskFull(error)) throw error;
+      // If an upload can't be opened, its row will say why.
+      return undefined;
+    }
+  });
   try {
     await assertSomeProgramStarts(openers);
   } finally {
@@ -166,56 +164,71 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   const { seed, gradingHash, kept, toGrade, removed } = plan;
   const { results } = batch;
 
-  // A row is stored with everything that is known about its upload, except the files.
+  // Until a student is graded, their row is named after their newest upload.
   const rowByName = new Map(kept.map((row) => [row.name, row]));
-  const setRow = ({ folder: _folder, ...metadata }: HashedUpload, row: StoredRow) =>
-    rowByName.set(row.name, { ...row, ...metadata });
-  for (const upload of toGrade) {
-    setRow(
-      upload,
-      buildUngradedRow(upload.name, seed, 'Grading of this submission has not finished.'),
-    );
+  for (const uploads of toGrade) {
+    const work = identifyWork(uploads, [uploads[0]]);
+    const row = buildUngradedRow(work.name, seed, 'Grading of this submission has not finished.');
+    rowByName.set(work.name, { ...row, ...work });
   }
 
-  // A row is obsolete if its student was removed, or has new work under another name. It stays in
-  // the saved list until its files are deleted. A replaced row loses its hash, so that it is not
-  // taken for a valid result after an interruption.
-  const obsoleteRows = results.earlierRows
-    .filter(({ name }) => !rowByName.has(name))
-    .map((row) => (removed.includes(row) ? row : { ...row, gradingHash: undefined }));
-  const save = () => results.saveRows([...rowByName.values(), ...obsoleteRows]);
+  // A row is obsolete if its student was removed, or has a new row under another name. It stays in
+  // the saved list until its files are deleted. A replaced row loses its hash and its uploads, so
+  // that it is not taken for a valid result after an interruption.
+  const listObsoleteRows = () =>
+    results.earlierRows
+      .filter(({ name }) => !rowByName.has(name))
+      .map((row) =>
+        removed.includes(row) ? row : { ...row, gradingHash: undefined, uploads: undefined },
+      );
+  const save = () => results.saveRows([...rowByName.values(), ...listObsoleteRows()]);
   save();
 
-  // On some disks, `Ada.html` is `ada.html`. Such an obsolete result is deleted before the grading,
-  // because deleting it afterward would delete the new result.
-  const newNames = new Set(toGrade.map(({ name }) => name.toLowerCase()));
-  const collidesWithNewRow = ({ name }: StoredRow) => newNames.has(name.toLowerCase());
-  for (const row of obsoleteRows) {
-    if (collidesWithNewRow(row)) results.removeResult(row.name);
-  }
+  await forEachWithProgress(toGrade, save, async (uploads) => {
+    const work = await findCountingWork(uploads, plan, batch);
+    const {
+      row,
+      report,
+      runs = {},
+    } = 'byChapter' in work
+      ? combineResults(uploads, work, seed, results)
+      : buildResultForDoubt(uploads, work, seed);
 
-  await forEachWithProgress(toGrade, save, async (upload) => {
-    const row = await gradeUpload(upload, batch, seed);
-    setRow(upload, { ...row, gradingHash });
-    // Outside the sandbox, `--exec` and `--build` run in the student's folder, and may write there.
-    const runsInPlace = batch.commands && !batch.asked.sandboxesCommands;
-    if (runsInPlace) await recordProgramWrites(upload, toGrade, results.path);
+    // A file may only be written under a name that a saved row has, so that it is never orphaned.
+    if (row.name !== uploads[0].name) {
+      rowByName.delete(uploads[0].name);
+      rowByName.set(row.name, row);
+      save();
+    }
+
+    // On some disks, `Ada.html` is `ada.html`. Such an obsolete result is deleted now, because
+    // deleting it afterward would delete the new result.
+    for (const old of listObsoleteRows()) {
+      if (hasSameFiles(old, row)) results.removeResult(old.name);
+    }
+
+    if (report) results.replaceResult(row.name, report, runs);
+    else results.removeResult(row.name);
+    rowByName.set(row.name, { ...row, gradingHash });
   });
 
-  for (const row of obsoleteRows) {
-    if (!collidesWithNewRow(row)) results.removeResult(row.name);
+  const rows = [...rowByName.values()];
+  for (const old of listObsoleteRows()) {
+    if (!rows.some((row) => hasSameFiles(old, row))) results.removeResult(old.name);
   }
 
   // Sort the rows as a download lists its files: by the original name of each row's first file.
   const asItemInDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
-  return [...rowByName.values()].sort((a, b) =>
-    byItemName(asItemInDownload(a), asItemInDownload(b)),
-  );
+  return rows.sort((a, b) => byItemName(asItemInDownload(a), asItemInDownload(b)));
 }
+
+const hasSameFiles = (row: StoredRow, other: StoredRow) =>
+  row.name.toLowerCase() === other.name.toLowerCase();
 
 /**
  * Processes several items at a time. Meanwhile, it regularly calls `save`, and shows a line such as
- * `3 of 40 graded`. A terminal gets that line redrawn, and a log gets a new line each time.
+ * `3 of 40 graded`. A terminal gets that line redrawn, and a log gets a new line each time. After
+ * an error, it begins no further item.
  */
 async function forEachWithProgress<Item>(
   items: readonly Item[],
@@ -241,9 +254,14 @@ async function forEachWithProgress<Item>(
 
   // The loops share one iterator, so each item goes to exactly one of them.
   const queue = items.values();
+  let hasFailed = false;
   const drainQueue = async () => {
     for (const item of queue) {
-      await processItem(item);
+      if (hasFailed) return;
+      await processItem(item).catch((error: unknown) => {
+        hasFailed = true;
+        throw error;
+      });
       doneCount++;
     }
   };
@@ -259,95 +277,9 @@ async function forEachWithProgress<Item>(
   if (isTTY && doneCount > 0) process.stderr.write(`\r${formatProgress()}\n`);
 }
 
-const missingWorkAdvice =
-  'If the student submitted nothing else, enter 0 on your course platform. If they send you their work, save it in a new folder under the same name as this submission (the file extension can differ). Then run this command again, with the new folder added after the other downloads.';
-
-/** Grades one submission, writes its report files, and returns its row. */
-async function gradeUpload(
-  upload: StudentUpload,
-  batch: GradingBatch,
-  seed: number,
-): Promise<StoredRow> {
-  const { asked, commands, course, results, skipTypes, workers } = batch;
-  const { name } = upload;
-  const scratchFolder = join(results.path, '.unpacked', name);
-  // An interrupted grading may have left files there.
-  rmSync(scratchFolder, { recursive: true, force: true });
-
-  try {
-    const submission = await openUpload(upload, batch, scratchFolder);
-    // Failing simulation runs are saved for replay. Students see their path in the report, so it
-    // starts at the course's folder, and not at the root of this computer.
-    const runs = {
-      finalFolder: relative('', results.runsFolderOf(name)),
-      folder: join(scratchFolder, 'runs'),
-    };
-    const options = { course, seed, skipTypes, workers, runs };
-    const rawReport = await gradeAndCloseSubmission(submission, asked, options);
-    const report = await prepareReportForClass(rawReport, submission, upload);
-    results.replaceResult(name, report, runs.folder);
-
-    const notes = listSubmissionReviewNotes(submission, upload);
-    const row = buildGradebookRow(name, seed, report, notes);
-    // With `--exec`, the teacher's command decides what runs, so the grader has chosen no tool.
-    const toolVersion = commands ? undefined : findToolVersion(submission);
-    const wasSandboxed = [...submission.exercises.values()].some(({ sandboxing }) => sandboxing);
-    return { ...row, ...(toolVersion && { toolVersion }), ...(wasSandboxed && { wasSandboxed }) };
-  } catch (error) {
-    // The other students would fail in the same way.
-    if (isDiskFull(error)) throw error;
-
-    results.removeResult(name);
-    return { ...buildRowForError(name, seed, error), needsRetry: true };
-  } finally {
-    rmSync(scratchFolder, { recursive: true, force: true });
-  }
-}
-
-/**
- * One unusable upload is no reason to stop grading the class. It becomes an empty submission, whose
- * row gets no points, and the reason as advice.
- */
-function openUpload(
-  { name, originals, folder }: StudentUpload,
-  { asked, commands }: GradingSettings,
-  scratchFolder: string,
-): Promise<Submission> {
-  const title = originals[0] ?? name;
-  const opening = commands
-    ? openProgramInFolder(title, folder, asked, commands, join(scratchFolder, 'program'))
-    : openSubmissionInFolder(title, folder, asked);
-
-  return opening.catch((error: unknown) => {
-    if (error instanceof NoWorkError) {
-      return emptySubmission(title, asked, `${error.message} ${missingWorkAdvice}`);
-    }
-    // A NotRunError is a refusal that is not the student's fault, so the row must await a retry.
-    if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError)) {
-      return emptySubmission(title, asked, error.message);
-    }
-    throw error;
-  });
-}
-
-/** Returns the version of Python or Go that runs the submission, if it is such a program. */
-function findToolVersion({ exercises }: Submission): string | undefined {
-  const program = [...exercises.values()][0]?.submitted;
-  return program && 'command' in program ? program.version : undefined;
-}
-
-function buildRowForError(name: string, seed: number, error: unknown): GradebookRow {
-  const reason = error instanceof Error ? error.message : String(error);
-  if (error instanceof DoubtfulChoiceError && error.forTeacher !== undefined) {
-    return buildUngradedRow(name, seed, `${reason} ${error.forTeacher}`);
-  }
-  if (error instanceof NotRunError) return buildUngradedRow(name, seed, reason);
-  return buildGraderFailureRow(name, seed, reason);
-}
-
 /**
  * Pairs each row with its student, and adds notes on what only the teacher can decide: whose an
- * ambiguous name is, and which attempt counts. (Blackboard's download has all attempts.)
+ * ambiguous name is, and which of several tied submissions counts.
  */
 function buildGradebookEntries(rows: readonly StoredRow[]): GradebookEntry[] {
   const attemptsById = new Map<string | undefined, number>();

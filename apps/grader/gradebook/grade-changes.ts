@@ -135,6 +135,7 @@ function describeCause(old: StoredRow, row: StoredRow): string {
   if (haveSettingsChanged || hasToolChanged) return 'because the settings or the grader changed';
 
   if (old.wasTooSlow) return 'because it timed out before';
+  if (old.didNotFinish) return 'because it did not build, load, or finish before';
   return old.needsRetry
     ? 'because it could not be graded before'
     : 'although the work and the settings are the same';

@@ -7,8 +7,6 @@ import { join } from 'node:path';
 import type { ClassDownload, StudentUpload } from '../intake/class-download.ts';
 import { hashContent } from './fingerprints.ts';
 
-type GradedUpload = StudentUpload & { readonly contentHash: string };
-
 /** Each line of this file is `<SHA-256 after the program ran> <SHA-256 as handed in>`. */
 const hashListFile = (resultsPath: string) => join(resultsPath, '.after-exec');
 
@@ -17,17 +15,14 @@ const hashListFile = (resultsPath: string) => join(resultsPath, '.after-exec');
  * program's output.
  */
 export async function recordProgramWrites(
-  upload: GradedUpload,
-  allUploads: readonly GradedUpload[],
+  upload: StudentUpload,
+  contentHash: string,
   resultsPath: string,
 ) {
   const isFolderOnDisk = upload.folder.path !== undefined;
   if (!isFolderOnDisk) return;
 
-  // `contentHash` covers all uploads of one student together, so it finds the student's others.
-  const { contentHash } = upload;
-  const studentUploads = allUploads.filter((each) => each.contentHash === contentHash);
-  const hashAfterRun = await hashContent(studentUploads);
+  const hashAfterRun = await hashContent([upload]);
   if (hashAfterRun !== contentHash) {
     appendFileSync(hashListFile(resultsPath), `${hashAfterRun} ${contentHash}\n`);
   }

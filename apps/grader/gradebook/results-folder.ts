@@ -5,7 +5,7 @@
 // aside if the teacher has edited it, and recognizes the grader's files by "claiming" them.
 
 import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Unlock } from '../../../lib/files/lock.ts';
 import { tryLock } from '../../../lib/files/lock.ts';
@@ -22,6 +22,8 @@ import type { StudentUpload } from '../intake/class-download.ts';
 import type { GradebookEntry, GradebookRow } from './summary.ts';
 import { formatSummaryCsv } from './summary.ts';
 import { preparePlatformExports, listPlatformExportPaths } from './platform-exports.ts';
+import type { UploadResult } from './upload-results.ts';
+import { UploadResults } from './upload-results.ts';
 import {
   listFolderEntries,
   listRegularFilesBelow,
@@ -29,11 +31,20 @@ import {
   WrittenFiles,
 } from './written-files.ts';
 
-/** Identifies all that one student has in a download (a folder or zip file of submissions). */
-export interface StudentWork {
-  /** The names of the student's files and folders in the download. */
-  readonly originals: readonly string[];
+/** What a row remembers of one upload of its student. */
+export interface StoredUpload extends Pick<
+  StudentUpload,
+  'name' | 'originals' | 'owner' | 'student'
+> {
   readonly contentHash: string;
+  /** The absolute path of its download, which is a folder or zip file of submissions. */
+  readonly download?: string;
+  /** A number from the course platform that is higher for a later upload. */
+  readonly sequence?: number | undefined;
+  /** Set if its download has other work of the student, and neither is known to be later. */
+  readonly isTied?: true;
+  /** The chapters for which it counts. Undefined until the student's uploads are all judged. */
+  readonly countsFor?: readonly string[] | undefined;
 }
 
 /**
@@ -47,10 +58,12 @@ export interface StoredRow
    * never vouches for the files of another grading.
    */
   readonly gradingHash?: string | undefined;
-  /** A hash of the student's files. */
+  /** Identifies the files of the uploads that count. */
   readonly contentHash?: string;
-  /** The student's earlier work, which no longer counts. */
-  readonly replaced?: readonly StudentWork[];
+  /** All uploads of the student, newest first. */
+  readonly uploads?: readonly StoredUpload[] | undefined;
+  /** Releases up to 0.15.0 stored this instead of `uploads`: the earlier work, oldest first. */
+  readonly replaced?: readonly Pick<StoredUpload, 'originals' | 'contentHash'>[];
   /**
    * Release 0.8.0 stored this instead of `replaced`. It maps the path of each download to the hash
    * of the student's work there.
@@ -75,6 +88,7 @@ export class ResultsFolder {
    * interruption.
    */
   readonly finishedRows: readonly StoredRow[];
+  readonly uploadResults: UploadResults;
   readonly #formats;
   readonly #files;
   readonly #rowsFile;
@@ -87,6 +101,7 @@ export class ResultsFolder {
     this.path = path;
     this.#formats = [...new Set([reportFormats[format], reportFormats.html])];
     this.#files = new WrittenFiles(path);
+    this.uploadResults = new UploadResults(path);
 
     // No result can have this name, because no submission's name begins with a dot.
     this.#rowsFile = join(path, '.rows.json');
@@ -182,19 +197,15 @@ export class ResultsFolder {
     return join(this.path, 'runs', name);
   }
 
-  /** `newRunsFolder` is where the report's failing runs were written, if it has any. */
-  replaceResult(name: string, report: Report, newRunsFolder: string): void {
+  replaceResult(name: string, report: Report, runs: UploadResult['runs']): void {
     for (const { extension, write } of this.#formats) {
       this.#files.write(join(this.path, `${name}.${extension}`), write(report));
     }
 
     // This deletes the old runs, and any old reports in other formats.
     this.removeResult(name, this.#reportFilesOf(name));
-    for (const run of listRegularFilesBelow(newRunsFolder)) {
-      this.#files.write(
-        join(this.runsFolderOf(name), relative(newRunsFolder, run)),
-        readFileSync(run),
-      );
+    for (const [path, text] of Object.entries(runs)) {
+      this.#files.write(join(this.runsFolderOf(name), path), text);
     }
   }
 
@@ -262,14 +273,21 @@ function readRows(file: string): StoredRow[] | undefined {
 }
 
 function isRow(value: unknown): value is StoredRow {
-  if (!isRecord(value) || typeof value.name !== 'string') return false;
+  if (!isRecord(value) || !isSafeName(value.name)) return false;
 
-  // Files are deleted by a row's name, so a name such as `a/b`, `..`, or the empty string must not
-  // lead to another folder.
-  if (/[\\/]|^\.*$/.test(value.name)) return false;
-
-  const { replaced } = value;
-  return replaced === undefined || (Array.isArray(replaced) && replaced.every(isWork));
+  const { replaced = [], uploads = [] } = value;
+  if (!Array.isArray(replaced) || !replaced.every(isWork)) return false;
+  return Array.isArray(uploads) && uploads.every(isUpload);
 }
 
-const isWork = (value: unknown) => isRecord(value) && Array.isArray(value.originals);
+/**
+ * Files are written and deleted by these names, so one such as `a/b`, `..`, or the empty string
+ * must not lead to another folder.
+ */
+const isSafeName = (name: unknown) => typeof name === 'string' && !/[\\/]|^\.*$/.test(name);
+
+const isWork = (value: unknown): value is Record<string, unknown> =>
+  isRecord(value) && Array.isArray(value.originals);
+
+const isUpload = (value: unknown) =>
+  isWork(value) && isSafeName(value.name) && typeof value.contentHash === 'string';

@@ -4,8 +4,9 @@
 
 import { truncateAtWord } from '../../../lib/grader/describe/sentences.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import type { Report } from '../../../lib/grader/report/report.ts';
+import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import {
+  groupTestsByChapter,
   isPassed,
   listGradedFiles,
   findMainFailureInReport,
@@ -36,6 +37,8 @@ export interface GradebookRow {
   readonly filesRead?: FilesRead;
   /** Set if a test hit a time limit, so that another attempt may give other points. */
   readonly wasTooSlow?: true;
+  /** Set if the program of some chapter or milestone did not build, load, or finish. */
+  readonly didNotFinish?: true;
   readonly hasGraderFailed?: true;
 }
 
@@ -61,7 +64,6 @@ export function buildGradebookRow(
   // A verdict's final colon introduces its details, which the gradebook leaves out.
   const verdict = (worstFailure?.verdict ?? '').replace(/:\s*$/, '.');
   const problem = sanitizeLine(verdict, maxCharactersInProblem);
-  const filesRead = tests.flatMap((test) => Object.entries(test.filesRead ?? {}));
   const testNotes = tests.map(({ doubt }) => doubt).filter((note) => note !== undefined);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
@@ -74,9 +76,33 @@ export function buildGradebookRow(
     notes: [...notes, ...new Set(testNotes)],
     byTest,
     files: listGradedFiles(report),
-    ...(filesRead.length > 0 && { filesRead: Object.fromEntries(filesRead) }),
-    ...(tests.some(({ wasTooSlow }) => wasTooSlow) && { wasTooSlow: true }),
   };
+}
+
+/** Returns the files that the course's own tests read, or undefined if there are none. */
+export function listFilesRead(tests: readonly TestResult[]): FilesRead | undefined {
+  const entries = tests.flatMap((test) => Object.entries(test.filesRead ?? {}));
+  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
+}
+
+/** Returns the marks of a row whose points may depend on this computer, as on a missing package. */
+export function markForAnotherTry(
+  reports: readonly Report[],
+): Pick<GradebookRow, 'wasTooSlow' | 'didNotFinish'> {
+  const chapters = reports.flatMap((report) => [...groupTestsByChapter(report).values()]);
+  return {
+    ...(chapters.flat().some(({ wasTooSlow }) => wasTooSlow) && { wasTooSlow: true }),
+    ...(chapters.some(failsOutright) && { didNotFinish: true }),
+  };
+}
+
+/**
+ * A failed build, a crash at the start, and a program that is stopped all fail every test. So does
+ * an exercise with a todo, but that would happen on any computer.
+ */
+function failsOutright(chapterTests: readonly TestResult[]): boolean {
+  if (chapterTests.some((test) => isPassed(test) || test.waitsForTodo)) return false;
+  return chapterTests.some(({ status }) => status === 'failed');
 }
 
 /** Builds a row without points. `advice` tells the teacher why, and what to do. */

@@ -271,7 +271,7 @@ test("a teacher's files in the results folder survive, although they look like r
   );
 });
 
-longTest('--continue grades a submission again after an edit, but not after a build', async (t) => {
+longTest('--continue takes an edit for new work, but not what a build has written', async (t) => {
   const original = createFolderWith({ 'ada/node.c': 'old' });
   const resubmission = createFolderWith({ 'ada/node.c': 'late' });
   const out = createFolderWith({});
@@ -286,15 +286,16 @@ longTest('--continue grades a submission again after an edit, but not after a bu
   t.deepEqual(readdirSync(join(original, 'ada')), ['log', 'node.c'], 'the build adds a file');
 
   const afterBuild = await gradeAgain(original);
-  t.match(afterBuild, /1 kept, 0 graded/, 'the added file is not new work');
+  // A failed build is always tried again. The output lists only new work as "Now graded".
+  t.doesNotMatch(afterBuild, /Now graded/, 'the added file is not new work');
 
   const afterResubmission = await gradeAgain(resubmission);
-  t.match(afterResubmission, /0 kept, 1 graded/, 'a resubmission is new work');
+  t.match(afterResubmission, /Now graded/, 'a resubmission is new work');
 
   const afterGoingBack = await gradeAgain(original);
-  t.match(afterGoingBack, /this work was graded earlier/, 'the original is still recognized');
+  t.match(afterGoingBack, /this work is older than/, 'the original is still recognized');
 
   writeFileSync(join(original, 'ada/node.c'), 'repaired');
   const afterEdit = await gradeAgain(original);
-  t.match(afterEdit, /0 kept, 1 graded/, 'an edit is new work');
+  t.match(afterEdit, /Now graded/, 'an edit is new work');
 });

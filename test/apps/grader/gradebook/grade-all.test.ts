@@ -103,6 +103,48 @@ test('a full disk stops the grading, with the advice to free space and continue'
   t.match(await grade({ flags: ['--continue'] }), /0 kept, 1 graded/);
 });
 
+test("the grader's own check of free space stops a class, and no grade is stored", async (t) => {
+  const names = Array.from({ length: 200 }, (_, number) => `student${number}.ts`);
+  const { grade, readRows } = createClass(Object.fromEntries(names.map((name) => [name, code])));
+  let gradings = 0;
+  const run = () => {
+    gradings++;
+    if (gradings > 1) return failWith('Wrong.');
+    throw Object.assign(new Error('The folder /tmp has no free space.'), { code: 'ENOSPC' });
+  };
+
+  const refusal = await grade({ run }).catch(String);
+
+  t.match(refusal, /The disk is full.*\/tmp has no free space.*`--continue`/);
+  t.ok(gradings < names.length, 'the other students are not all tried');
+  t.notOk(readRows().some(({ hasGraderFailed }) => hasGraderFailed));
+  t.ok(readRows().some(({ gradingHash }) => gradingHash === undefined));
+});
+
+test("a program's own words about a full disk stop nothing", async (t) => {
+  const { grade, readRows } = createClass();
+
+  await grade({ run: () => failWith('ENOSPC: no space left on device, write') });
+
+  t.equal(readRows()[0].points, 0);
+});
+
+test('continuing retries what did not load or finish, but not an exercise with a todo', async (t) => {
+  const cases = [
+    [failWith('the code cannot be loaded', { failsToLoad: true }), /0 kept, 1 graded/],
+    [{ stopped: 'it ran out of memory' }, /0 kept, 1 graded/],
+    [failWith('A rule is still to be written.', { waitsForTodo: true }), /1 kept, 0 graded/],
+    [failWith('passed', { status: 'passed' }), /1 kept, 0 graded/],
+  ];
+
+  for (const [result, counts] of cases) {
+    const { grade } = createClass();
+    await grade({ run: () => result });
+
+    t.match(await grade({ flags: ['--continue'] }), counts, JSON.stringify(result));
+  }
+});
+
 test('a verdict that ends in a colon gets a period in the summary', async (t) => {
   const { grade, out } = createClass();
 

@@ -160,8 +160,8 @@ test('Canvas gets the later of two uploads, and no grade if the ID or work is un
   ]);
 
   for (const advice of [
-    // "The grader chose doe_LATE_812_902_exercise.ts over doe_812_901_exercise.ts, because …"
-    /The grader chose doe_LATE.* over doe_812_901/,
+    // "doe_812_901_exercise.ts in …: replaced by doe_LATE_812_902_exercise.ts in …"
+    /doe_812_901.*: replaced by doe_LATE/,
     // "lab_800_900_903_exercise: The file name is ambiguous: … ID could be 800 or 900."
     /lab.*: The file name is ambiguous: .* 800 or 900\./,
     // "poe_814_904_essay.pdf: No exercise was found in …", and then how to enter 0 or grade again.

@@ -22,8 +22,6 @@ import {
   listGradeChanges,
   describeGradeChanges,
 } from '../../../../apps/grader/gradebook/grade-changes.ts';
-import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
-import { findLatestWork } from '../../../../apps/grader/gradebook/latest-work.ts';
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
@@ -37,7 +35,8 @@ import { createFolderWith, zipFiles } from '../handed-in.ts';
  * Workers that run no node. Their verdict is a checksum of the seed, the course's helper.ts, and
  * the student's files, so a stale result differs from a fresh one. So may its points, because an
  * odd checksum passes the test `safety`. A first grading without --seed picks a random seed, so its
- * points vary from run to run.
+ * points vary from run to run. Every program passes `paper`, so the latest one counts.
+ * counting-work.test.ts has the programs that pass no test.
  */
 const checksumWorkers = Object.assign(new Workers(0), {
   async run({ kind, chapter, seed, submitted, suite }) {
@@ -45,11 +44,12 @@ const checksumWorkers = Object.assign(new Workers(0), {
 
     const helper = suite && readFileSync(join(suite, '../../helper.ts'), 'utf8');
     const checksum = crc32(JSON.stringify([seed, helper, [...submitted.files.values()]]));
-    const result = { chapter, details: '', milliseconds: 0, verdict: `inputs ${checksum}` };
+    const inputs = `inputs ${checksum}`;
+    const result = { chapter, details: inputs, milliseconds: 0, verdict: inputs };
     const safetyStatus = checksum % 2 ? 'passed' : 'failed';
     return {
       results: [
-        { ...result, id: `${chapter}/paper`, name: 'paper', status: 'failed', isMain: true },
+        { ...result, id: `${chapter}/paper`, name: 'paper', status: 'passed' },
         { ...result, id: `${chapter}/safety`, name: 'safety', status: safetyStatus },
       ],
     };
@@ -199,28 +199,22 @@ class RandomClass {
     change();
   }
 
-  /** Returns a download without new work: an old download in some form, or a student's note. */
+  /** Returns a download without new work: an old download in some form. */
   createRedundantDownload(kind) {
     const { random, downloads } = this;
     const index = random.between(0, downloads.length - 1);
     if (kind === 'repeated') return downloads[index];
     if (kind === 'copied') return copyTogether(downloads[index]);
     if (kind === 'merged') return copyTogether(...downloads);
-    if (kind === 'renamed') {
-      const newPath = join(createEmptyFolder(), 'renamed');
-      renameSync(downloads[index], newPath);
-      downloads[index] = newPath;
-      return newPath;
-    }
 
-    const student = random.pick([...this.fileNameByStudent.keys()]);
-    const prefix = student.replace('_', random.pick(['_', '_LATE_']));
-    this.serial++;
-    return createFolderWith({ [`${prefix}_${90_000 + this.serial}_note.txt`]: 'Sorry.' });
+    const newPath = join(createEmptyFolder(), 'renamed');
+    renameSync(downloads[index], newPath);
+    downloads[index] = newPath;
+    return newPath;
   }
 }
 
-const redundantKinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
+const redundantKinds = ['repeated', 'copied', 'renamed', 'merged'];
 
 /** Maps each student in canvas.csv to a grade such as `10 / 20`. */
 function parseCanvasGrades(results) {
@@ -612,7 +606,7 @@ longTest('replaced work counts again only if it is listed last or is renamed', a
   for (const download of [original, zippedOriginal]) {
     const output = await grade(download, out, '--continue');
 
-    t.match(output, /Left out:\n {2}bob: this work was graded earlier/);
+    t.match(output, /Left out:\n {2}bob: this work is older than another version/);
     t.deepEqual(readResults(out), repairedResults);
   }
 
@@ -640,63 +634,6 @@ longTest('if old and new work are copied into one folder, only the new work coun
 
     t.deepEqual(readResults(out), readResults(freshOut), name);
   }
-});
-
-test('a note replaces no work, in either order or in one folder, and also with --exec', async (t) => {
-  const work = createDownload('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
-  const note = createFolderWith({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
-  // "No exercise was found in ada_LATE_4001_90009_note.txt. Expected … That submission was …"
-  const skippedWarning =
-    /Please check:\n {2}No exercise was found in ada_LATE.* That submission was skipped, and does not replace the work in ada_4001_90001_exercise\.ts\./;
-
-  const workFirstOut = createEmptyFolder();
-  await grade(work, workFirstOut, '--seed', '1');
-  const workFirstOutput = await grade(note, workFirstOut, '--continue');
-
-  const noteFirstOut = createEmptyFolder();
-  await grade(note, noteFirstOut, '--seed', '1');
-  await grade(work, noteFirstOut, '--continue');
-
-  const togetherOut = createEmptyFolder();
-  const togetherOutput = await grade(copyTogether(work, note), togetherOut, '--seed', '1');
-
-  t.match(workFirstOutput, skippedWarning);
-  t.match(togetherOutput, skippedWarning);
-  t.deepEqual(
-    [readResults(noteFirstOut), readResults(togetherOut)],
-    [readResults(workFirstOut), readResults(workFirstOut)],
-    'all three ways give the same results',
-  );
-
-  // With --exec, a program may be in any language, but a text file is still not taken for one.
-  const execSettings = { commands: { command: 'true' } };
-  const { earlierRows } = new ResultsFolder(workFirstOut, 'text');
-  const noteDownload = await openClassDownload(note, workFirstOut);
-  const { latest, reviewNotes } = await findLatestWork([noteDownload], earlierRows, execSettings);
-  t.deepEqual([latest.length, reviewNotes.length], [0, 1], 'no new work, and one warning');
-});
-
-test('an untouched exercise replaces no work, unless another exercise beside it is begun', async (t) => {
-  const blank = readPackageFile('chapters/01-roles/exercise.ts');
-  const work = createDownload('ada/01-roles/exercise.ts');
-  const untouched = createFolderWith({ 'ada/01-roles/exercise.ts': blank });
-  const partlyBegun = copyTogether(untouched, createDownload('ada/02-terms/exercise.ts'));
-
-  const out = createEmptyFolder();
-  await grade(work, out, '--seed', '1');
-  const resultsOfWork = readResults(out);
-  const output = await grade(untouched, out, '--continue');
-
-  const freshOut = createEmptyFolder();
-  await grade([work, untouched], freshOut, '--seed', '1');
-
-  t.match(output, /No code has been added to the exercise in ada\. That submission was skipped/);
-  t.deepEqual(readResults(out), resultsOfWork, 'with --continue');
-  t.deepEqual(readResults(freshOut), resultsOfWork, 'with both downloads');
-
-  const bothChapters = ['--chapter', '1', '--chapter', '2'];
-  const partlyBegunOutput = await grade([work, partlyBegun], createEmptyFolder(), ...bothChapters);
-  t.match(partlyBegunOutput, /Left out:\n {2}ada in .*: replaced by ada in /);
 });
 
 test('if a student has handed in no work at all, continuing equals a fresh grading', async (t) => {
@@ -832,13 +769,13 @@ test('work that was replaced under 0.8.0 stays replaced', async (t) => {
   await grade(oldWork, out);
   const oldHash = readBobsRow().contentHash;
   await grade(createFolderWith({ 'bob.ts': code(1) }), out, '--continue');
-  // Instead of `replaced`, 0.8.0 stored `seenIn`: the hash of the work in each download.
-  const oldStyleRow = { ...readBobsRow(), replaced: undefined, seenIn: { '../old': oldHash } };
+  // Instead of `uploads`, 0.8.0 stored `seenIn`: the hash of the work in each download.
+  const oldStyleRow = { ...readBobsRow(), uploads: undefined, seenIn: { '../old': oldHash } };
   writeFileSync(rowsFile, JSON.stringify([oldStyleRow]));
 
   const output = await grade(oldWork, out, '--continue');
 
-  t.match(output, /bob\.ts: this work was graded earlier/);
+  t.match(output, /bob\.ts: this work is older than another version/);
 });
 
 test('a results folder with a damaged .rows.json is refused', async (t) => {
@@ -846,6 +783,8 @@ test('a results folder with a damaged .rows.json is refused', async (t) => {
     'no list': '{}',
     'a row that is no object': '[null]',
     'a name that leads out of the folder': '[{"name":".."}]',
+    'an upload whose name leads out of the folder':
+      '[{"name":"a","uploads":[{"name":"..","originals":[],"contentHash":""}]}]',
     'replaced work that is no object': '[{"name":"a","replaced":[1]}]',
   };
 

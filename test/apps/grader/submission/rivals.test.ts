@@ -244,39 +244,6 @@ test('after full marks, no other file is graded', async (t) => {
   t.equal(gradings, 2, 'one grading for each student');
 });
 
-test('the last submission counts even if it earns less, unless it has only a helper', async (t) => {
-  const onTime = createFolderWith({
-    'ada_4001_90001_exercise.ts': earning(4),
-    'bob_4002_90002_exercise.ts': earning(4),
-    'eve_4003_90003_exercise.ts': earning(4),
-  });
-  const late = createFolderWith({
-    'ada_LATE_4001_90011_helpers.ts': 'export const debug = true;',
-    'bob_LATE_4002_90012_mine.ts': earning(1),
-    'eve_LATE_4003_90013_helpers.ts': "import type { RuleNode } from '../../lib/rules/node.ts';",
-  });
-
-  const { points, text } = await gradeClass([onTime, late]);
-
-  t.deepEqual(points, [4, 1, 4]);
-  t.match(text, /has only helpers.ts, which defines no node. That submission was skipped/);
-});
-
-test("with --exec, an upload without the command's file doesn't replace earlier work", async (t) => {
-  const onTime = createFolderWith({ 'ada/node.js': '1', 'bob/node.js': '1' });
-  const late = createFolderWith({ 'ada/helpers.js': '2', 'bob/node.js': '2' });
-
-  const { text } = await gradeClass(
-    [onTime, late],
-    '--exec',
-    'node node.js',
-    '--allow-unsandboxed',
-  );
-
-  t.match(text, /ada does not contain node.js. That submission was skipped/);
-  t.match(text, /bob in .*: replaced by bob/);
-});
-
 test('an import finds a helper that Canvas has renamed before its first dot', async (t) => {
   const download = createFolderWith({
     'ada_4001_90001_exercise-1.ts': importing('./raft.types.ts'),
