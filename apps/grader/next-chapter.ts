@@ -18,7 +18,7 @@ import { loadCourse } from './course/course.ts';
 import type { GradingOptions } from './grade.ts';
 import { gradeSubmission } from './grade.ts';
 import { buildSubmittedFromText } from './intake/imports.ts';
-import type { Submission } from './submission/submissions.ts';
+import type { Submission } from './submission/types.ts';
 
 export interface NextChapterFailure extends Problem {
   readonly run?: {

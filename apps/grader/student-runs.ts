@@ -34,7 +34,7 @@ import type { Trace } from '../../lib/trace/trace.ts';
 import { buildOnEarlierExercises } from './submission/build-on-own-exercises.ts';
 import { isJunkFile, SubmissionRefusedError } from './intake/items.ts';
 import { requireSubmittedNode } from './submission/load.ts';
-import type { Submission } from './submission/submissions.ts';
+import type { Submission } from './submission/types.ts';
 import { openSubmissionAtPath, exerciseTextOf } from './submission/submissions.ts';
 
 /** With `own`, the exercise builds on the student's own earlier exercises, instead of on ours. */

@@ -27,7 +27,7 @@ import { buildOnEarlierExercises } from '../../grader/submission/build-on-own-ex
 import { loadCourse } from '../../grader/course/course.ts';
 import { gradeSubmission } from '../../grader/grade.ts';
 import { loadSubmittedNode } from '../../grader/submission/load.ts';
-import type { Submission } from '../../grader/submission/submissions.ts';
+import type { Submission } from '../../grader/submission/types.ts';
 import { openSubmissionAtPath, exerciseTextOf } from '../../grader/submission/submissions.ts';
 import { Workers } from '../../grader/jobs/workers.ts';
 import { requireProjectPath } from '../common/project.ts';

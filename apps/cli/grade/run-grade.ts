@@ -68,7 +68,8 @@ import {
   openCapstoneInFolder,
   openSubmissionAtPath,
 } from '../../grader/submission/submissions.ts';
-import type { GradingScope, Submission } from '../../grader/submission/submissions.ts';
+import type { GradingScope } from '../../grader/submission/submissions.ts';
+import type { Submission } from '../../grader/submission/types.ts';
 import { Workers } from '../../grader/jobs/workers.ts';
 
 /** grade.ts has the help text for each flag. */

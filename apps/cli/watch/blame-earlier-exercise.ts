@@ -18,7 +18,7 @@ import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { findFailingTest } from '../../../lib/grader/exercise-status.ts';
 import type { StudentRaft } from '../../grader/submission/build-on-own-exercises.ts';
 import { buildSubmissionOpening } from '../../grader/student-runs.ts';
-import type { Submission } from '../../grader/submission/submissions.ts';
+import type { Submission } from '../../grader/submission/types.ts';
 import type { WatchAnswerBody } from './answer.ts';
 import { buildFailureAnswer, buildTestProblem, buildPlainProblem } from './answer.ts';
 import { withRuleHints } from './exercise.ts';

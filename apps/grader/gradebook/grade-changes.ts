@@ -134,7 +134,7 @@ function describeCause(old: StoredRow, row: StoredRow): string {
   const hasToolChanged = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
   if (haveSettingsChanged || hasToolChanged) return 'because the settings or the grader changed';
 
-  if (old.wasTooSlow) return 'because it timed out before';
+  if (old.wasTooSlow) return 'because it timed out or was killed before';
   if (old.didNotFinish) return 'because it did not build, load, or finish before';
   return old.needsRetry
     ? 'because it could not be graded before'

@@ -3,13 +3,13 @@
 
 import { readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { gradeAndCloseSubmission } from '../capstone.ts';
+import { chooseBestLanguage, gradeAndCloseSubmission } from '../capstone.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 import { NoWorkError, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
 import type { Workers } from '../jobs/workers.ts';
 import { openProgramInFolder } from '../submission/programs.ts';
-import type { Submission } from '../submission/submissions.ts';
+import type { Submission } from '../submission/types.ts';
 import { emptySubmission, openSubmissionInFolder } from '../submission/submissions.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import type { ResultsFolder } from './results-folder.ts';
@@ -52,7 +52,9 @@ export async function gradeUpload(
 
   try {
     const opened = await openUpload(upload, batch, scratchFolder);
-    const submission = narrowToChapters(opened.submission, chapters);
+    // The notes and the tool's version must be those of the program that counts.
+    const best = await chooseBestLanguage(opened.submission, asked, { course, seed, workers });
+    const submission = narrowToChapters(best, chapters);
     // Failing simulation runs are saved for replay. Students see their path in the report, so it
     // starts at the course's folder, and not at the root of this computer.
     const runs = {

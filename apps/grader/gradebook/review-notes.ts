@@ -12,7 +12,7 @@ import { listSubmissionContents } from '../intake/contents.ts';
 import { isSupportedArchive } from '../intake/items.ts';
 import { isOnlineTextEntry } from '../intake/platforms.ts';
 import { isScriptFileName } from '../intake/sources.ts';
-import type { Submission } from '../submission/submissions.ts';
+import type { Submission } from '../submission/types.ts';
 
 /**
  * Adds the student's name to a report. If the work may be in a file that could not be read, the

@@ -64,13 +64,7 @@ export async function chooseExerciseFile(
   );
 
   // A lone script is taken as it is, so that its student learns why it is no node.
-  const choice = chooseAmong(scripts.length === 1 ? scripts : candidates, assigned);
-  if (!choice) return undefined;
-
-  const showsWork = scripts.some(
-    ({ found, text }) => hasStem(found, assigned.stems) || looksLikeExercise(text),
-  );
-  return { ...choice, mayBeHelper: isOnlyChapter && !showsWork };
+  return chooseAmong(scripts.length === 1 ? scripts : candidates, assigned);
 }
 
 /** Lists the scripts that could be the exercise, going by their paths alone. */

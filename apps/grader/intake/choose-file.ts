@@ -25,8 +25,6 @@ export interface ChosenFile {
   readonly rivals: readonly LocatedFile[];
   /** The rivals that have as good a claim as `found`. If there are any, no file counts. */
   readonly tied: readonly LocatedFile[];
-  /** Whether neither its name nor its code suggests the work, so that it may be just a helper. */
-  readonly mayBeHelper?: boolean;
   /** Whether the student has added no code to it, or to any other candidate. */
   readonly isUntouched?: boolean;
   /** If a full Raft is begun in several languages, the choice within each, TypeScript first. */

@@ -41,9 +41,11 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     const segments = safePathSegments(entry.path);
     const folders = segments.slice(0, -1);
     const fileName = segments.at(-1);
-    if (entry.type === 'Directory')
+    if (fileName === undefined) return undefined;
+    if (entry.type === 'Directory') {
       filesByPath.set(`${segments.join('/')}/`, { folders: segments });
-    if (fileName === undefined || entry.type === 'Directory') return undefined;
+      return undefined;
+    }
 
     const path = segments.join('/');
     // If GNU tar is given a file twice, it stores the second as a hard link to the first.

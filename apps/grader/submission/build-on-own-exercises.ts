@@ -26,7 +26,7 @@ import { linkSubmittedSource } from '../../../lib/student-code/submitted.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { SubmissionRefusedError, NotRunError } from '../intake/items.ts';
 import { loadSubmittedNode } from './load.ts';
-import type { Submission } from './submissions.ts';
+import type { Submission } from './types.ts';
 import { openSubmissionAtPath } from './submissions.ts';
 
 export interface StudentRaft {

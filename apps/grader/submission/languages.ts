@@ -13,13 +13,7 @@ import {
   NotRunError,
   SubmissionRefusedError,
 } from '../intake/items.ts';
-import type { Rival, Submission } from './submissions.ts';
-
-export interface Attempt {
-  readonly found: LocatedFile;
-  /** Opens the submission that there would be without the other languages. */
-  readonly open: () => Promise<Submission>;
-}
+import type { Attempt, Rival, Submission } from './types.ts';
 
 interface Refusal {
   readonly attempt: Attempt;

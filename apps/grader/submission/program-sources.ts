@@ -39,9 +39,9 @@ export function mayImportPythonFile(code: string, path: string): boolean {
 }
 
 /**
- * Throws NeedsRepairError if the program that `command` starts may need a source file in UTF-16. Python
- * and Go would report a syntax error instead, which costs all points. We can't convert the file,
- * because the program runs in the user's own folder.
+ * Throws NeedsRepairError if the program that `command` starts may need a source file in UTF-16.
+ * Python and Go would report a syntax error instead, which costs all points. We can't convert the
+ * file, because the program runs in the user's own folder.
  */
 export function assertSourcesDecodable(programFolder: string, command: string): void {
   const paths = listProgramFolders(programFolder).flatMap((folder) =>

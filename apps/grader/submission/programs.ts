@@ -28,7 +28,8 @@ import {
   SubmissionRefusedError,
 } from '../intake/items.ts';
 import { peekAtSubmittedFile } from '../intake/sources.ts';
-import type { FoundProgram, GradingScope, Submission } from './submissions.ts';
+import type { GradingScope } from './submissions.ts';
+import type { FoundProgram, Submission } from './types.ts';
 import { formatSubmissionPath } from './submissions.ts';
 
 /** What a command line says about a program in another language. */

@@ -11,7 +11,7 @@ import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import { readChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { buildSubmittedFromText } from '../intake/imports.ts';
-import type { FoundProgram, Submission } from './submissions.ts';
+import type { FoundProgram, Submission } from './types.ts';
 
 const withoutPreVoteFile = 'chapters/teaching/without-pre-vote.ts';
 

@@ -9,7 +9,7 @@ import { formatFileList } from '../intake/choose-file.ts';
 import type { LocatedFile } from '../intake/contents.ts';
 import type { DoubtfulChoiceError } from '../intake/items.ts';
 import { createDoubt, NotRunError, SubmissionRefusedError } from '../intake/items.ts';
-import type { Rival, Submission } from './submissions.ts';
+import type { Rival, Submission } from './types.ts';
 
 /** For each file that counts, a submission costs at most this many more gradings. */
 const maxRivals = 5;

@@ -14,7 +14,7 @@ import type { ProgramCommands } from './programs.ts';
 import { findCommandName } from './programs.ts';
 import type { SandboxPolicy } from './sandbox-policy.ts';
 import { buildSandbox, unsandboxedAdvice } from './sandbox-policy.ts';
-import type { FoundProgram, Submission } from './submissions.ts';
+import type { FoundProgram, Submission } from './types.ts';
 
 const refuseCommands = (reason: string) =>
   new UsageError(`Nothing was graded, because ${reason} To run the commands ${unsandboxedAdvice}`);

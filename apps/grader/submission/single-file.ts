@@ -4,7 +4,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import type { ProgramFlags } from './programs.ts';
-import type { Submission } from './submissions.ts';
+import type { Submission } from './types.ts';
 import { formatSubmissionPath } from './submissions.ts';
 
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;

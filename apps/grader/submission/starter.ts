@@ -14,7 +14,7 @@ import type { IntakeFile } from '../intake/items.ts';
 import type { Sandbox } from './bubblewrap.ts';
 import { confineCommands, confineProgram } from './process-limits.ts';
 import type { ProgramCommands } from './programs.ts';
-import type { FoundProgram } from './submissions.ts';
+import type { FoundProgram } from './types.ts';
 import { findFirstWord } from './toolchains.ts';
 
 /** Later chapters need fields that the starter lacks, and would end its grading before any step. */

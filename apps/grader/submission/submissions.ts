@@ -1,6 +1,6 @@
 // This folder turns what a student has handed in into programs that can run. Read it in this order:
 //
-// 1. submissions.ts builds a Submission from the files that ../intake/ finds.
+// 1. submissions.ts builds a Submission (types.ts) from the files that ../intake/ finds.
 // 2. load.ts starts one of its programs as a Raft node.
 // 3. programs.ts, program-sources.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare
 //    other languages. sandbox-policy.ts and sandbox-trial.ts decide whether those run inside
@@ -10,28 +10,21 @@
 // 5. languages.ts finds the best of a capstone's languages, and rivals.ts withholds a grade if
 //    another file of the submission earns more.
 // 6. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
-//
-// A Submission has a program for each "assignment" that is graded. An assignment is a chapter with
-// its exercise, or a stand-alone task: a stage of the capstone, or a set of `--features`. Such a
-// task normally takes a "full Raft", written from scratch, though `--features` also accepts an
-// exercise. Only such a task has `standsIn`, which names a chapter whose imports it may use.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
-import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../../lib/chapter/assignment.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import type { Attempt } from './languages.ts';
 import { openAttempts } from './languages.ts';
 import { confineProgram } from './process-limits.ts';
-import type { Sandboxing, SandboxPolicy } from './sandbox-policy.ts';
+import type { FoundProgram, Submission } from './types.ts';
+import type { SandboxPolicy } from './sandbox-policy.ts';
 import { buildSandbox, chooseSandbox, isGradersFolder } from './sandbox-policy.ts';
 import type { ChosenFile } from '../intake/choose-file.ts';
 import { assertNotTied } from '../intake/choose-file.ts';
@@ -61,52 +54,6 @@ import {
   chooseFullRaftFile,
 } from '../intake/choose-program.ts';
 import { isScriptFileName, peekAtSubmittedFile } from '../intake/sources.ts';
-
-export interface FoundProgram {
-  readonly submitted: SubmittedProgram | ExternalProgram;
-  /** What the student and the instructor should know about how it was found. */
-  readonly notes: readonly string[];
-  /** Set if the program runs inside bubblewrap. */
-  readonly sandboxing?: Sandboxing | undefined;
-}
-
-/** The work of one student. */
-export interface Submission {
-  /** A name for messages. It is never a path outside the current folder. */
-  readonly title: string;
-  /** The assignments that are graded. */
-  readonly chapters: readonly Assignment[];
-  /** The program for each of these assignments, where there is one. */
-  readonly exercises: ReadonlyMap<Assignment, FoundProgram>;
-  /** The other versions of the work in the submission. */
-  readonly rivals?: readonly Rival[];
-  /** Set if the capstone is begun in several languages. `exercises` then has one of them. */
-  readonly attempts?: readonly Attempt[];
-  /** Why the points of `exercises` may not be all that the work deserves. */
-  readonly doubt?: NeedsRepairError | undefined;
-  /** The name of the graded file, if nothing shows it to be more than a helper. */
-  readonly possibleHelper?: string;
-  /** Why there is no exercise at all. */
-  readonly problem?: string;
-  /**
-   * Call it after grading. It ends the processes of a confined program, and removes its temporary
-   * folder.
-   */
-  readonly close?: () => Promise<void>;
-}
-
-/** Another version of the work in a submission, which may earn more than the one that counts. */
-export interface Rival {
-  readonly found: LocatedFile;
-  /** The file that counts in its place. */
-  readonly counted: LocatedFile;
-  /** The file whose points it has to beat, if `counted` has lost to another language. */
-  readonly graded?: LocatedFile;
-  /** What the two are compared on: one chapter, or all stages of the capstone. */
-  readonly assignments: readonly Assignment[];
-  /** Opens the submission that there would be for these assignments if the rival counted. */
-  readonly open: () => Promise<Submission>;
-}
 
 /** What is to be graded. */
 export interface GradingScope extends SandboxPolicy {
@@ -314,9 +261,7 @@ export async function buildSubmissionFromContents(
       if (!choice) continue;
 
       const chapterScope = { ...scope, chapters: [assignment] };
-      const part = await buildFromChoice(choice, { ...source, scope: chapterScope });
-      if (choice.mayBeHelper) return { ...part, possibleHelper: choice.found.file.name };
-      parts.push(part);
+      parts.push(await buildFromChoice(choice, { ...source, scope: chapterScope }));
     } catch (error) {
       if (!scope.skipsDoubtfulChapters || !(error instanceof NeedsRepairError)) throw error;
       doubt ??= error;

@@ -13,7 +13,8 @@ import type { LocatedFile } from '../intake/contents.ts';
 import { listSubmissionContents } from '../intake/contents.ts';
 import type { IntakeFolder, IntakeItem } from '../intake/items.ts';
 import { createVirtualFolder, isSupportedArchive, openIntakeItem } from '../intake/items.ts';
-import type { GradingScope, Submission } from './submissions.ts';
+import type { GradingScope } from './submissions.ts';
+import type { Submission } from './types.ts';
 import {
   formatSubmissionPath,
   openSubmissionAtPath,
