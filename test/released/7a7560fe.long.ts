@@ -6,7 +6,6 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { readPackageFile } from '../../lib/files/root.ts';
-import { readPackageFile } from '../../lib/files/root.ts';
 import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
 import { filesOf, runCli } from './files.ts';

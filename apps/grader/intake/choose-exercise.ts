@@ -18,14 +18,21 @@ import {
 import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { createSideFolderMatcher } from '../../../lib/student-code/side-folders.ts';
 import type { AssignedFile, CandidateFile, ChosenFile } from './choose-file.ts';
-import { chooseAmong, hasStem, normalizeCode, readCandidates } from './choose-file.ts';
+import {
+  chooseAmong,
+  hasStem,
+  maxCandidateFiles,
+  normalizeCode,
+  readCandidates,
+} from './choose-file.ts';
 import type { LocatedFile } from './contents.ts';
 import { createOurFolderMatcher, isClone } from './contents.ts';
+import { isExerciseFor } from './declared-chapter.ts';
 import type { IntakeItem } from './items.ts';
 import { isScriptFileName, originalStemOf, stemOf } from './sources.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 
-/** A file's path must name the chapter, unless this is the only chapter that is graded. */
+/** A file's path or code must show the chapter, unless this is the only one that is graded. */
 export async function chooseExerciseFile(
   chapter: Chapter,
   files: readonly LocatedFile[],
@@ -45,7 +52,8 @@ export async function chooseExerciseFile(
     (found) => isScriptFileName(found.file.name) && isCalledExercise(found),
   );
   const hasNamedFile = paths.some(isNamed);
-  if (!hasNamedFile && (hasAnyExercise || !isOnlyChapter)) return undefined;
+  if (!hasNamedFile && !isOnlyChapter) return chooseByCode(chapter, files, assigned);
+  if (!hasNamedFile && hasAnyExercise) return undefined;
 
   // A project's run.ts only opens the stepper.
   const scripts = (await readCandidates(paths, assigned)).filter(
@@ -65,6 +73,23 @@ export async function chooseExerciseFile(
 
   // A lone script is taken as it is, so that its student learns why it is no node.
   return chooseAmong(scripts.length === 1 ? scripts : candidates, assigned);
+}
+
+/** Chooses among files such as `exercise.ts` or `week2.ts`, whose paths name no chapter. */
+async function chooseByCode(
+  chapter: Chapter,
+  files: readonly LocatedFile[],
+  assigned: AssignedFile,
+): Promise<ChosenFile | undefined> {
+  const isOnlyChapter = true;
+  const unplaced = listPossibleScripts(chapter, files, isOnlyChapter)
+    .filter(({ path }) => !findChapterInPath(path, [...chapters, chapter]))
+    .slice(0, maxCandidateFiles);
+
+  const candidates = (await readCandidates(unplaced, assigned)).filter(
+    (each) => isExerciseFor(chapter, each.text) && !isOurChapterFile(chapter, each),
+  );
+  return chooseAmong(candidates, assigned);
 }
 
 /** Lists the scripts that could be the exercise, going by their paths alone. */

@@ -4,6 +4,7 @@
 // 2. class-download.ts splits a class into students, with platforms.ts, canvas.ts, and origin.ts.
 // 3. contents.ts lists the files of one student, and sources.ts reads them.
 // 4. choose-exercise.ts and choose-program.ts find the candidates, and choose-file.ts chooses.
+//    declared-chapter.ts tells which chapter a file is for, if its path does not.
 // 5. imports.ts and go-companion-files.ts add the files that it needs.
 // 6. project.ts and classmates.ts notice a project given as a class, and the reverse.
 //

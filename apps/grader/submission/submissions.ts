@@ -444,7 +444,7 @@ function describeMissingExercise(
     return `${message} To grade this submission as the capstone, add \`--chapter capstone\`.`;
   }
   if (assignments.length > 1 && files.some(({ file }) => isScriptFileName(file.name))) {
-    return `${message} To grade just one chapter, specify it with \`--chapter\`.`;
+    return `${message} If one of those is an exercise, name it after its chapter.`;
   }
   return message;
 }
