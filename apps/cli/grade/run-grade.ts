@@ -167,6 +167,7 @@ function chooseSandboxPolicy(path: string, choice: GradeChoice, flags: Flags): S
     gradersFolders: [course, runsFolder].filter((each) => each !== undefined),
     sandboxesCommands: exec !== undefined && isTeachers && !allowUnsandboxed,
     isUsersOwn: isUsersOwnCapstone(choice, flags),
+    hasClassmates: all === true,
   };
 }
 
@@ -247,17 +248,15 @@ async function gradeOneSubmission(
 
   const ownFile = findFileSavedLast(target, choice, flags);
   const scratchFolder = join(runsFolder, '.unpacked');
-  const open = () => openSubmission({ ...target, ownFile }, choice, flags, scratchFolder);
 
   let submission: Submission | undefined;
   try {
     if (asked.sandboxesCommands) {
       assertIsNotCourse(path, flags.course);
       for (const { own } of asked.chapters) assertIsNotCourse(path, own?.folder);
-      await assertSomeProgramStarts([open]);
     }
 
-    submission = await open();
+    submission = await openSubmission({ ...target, ownFile }, choice, flags, scratchFolder);
     const course = await loadCourseAndWarn(flags, submission.chapters);
     assertOutputsWritable(flags, runsFolder);
 
@@ -336,7 +335,9 @@ async function openSubmission(
     if (ownFile !== undefined) return await openCapstoneInFolder(ownFile, scope);
     if (!commands) return await openSubmissionAtPath(path, scope);
 
-    const submission = await openProgramAtPath(path, scope, commands, scratchFolder);
+    const open = () => openProgramAtPath(path, scope, commands, scratchFolder);
+    if (asked.sandboxesCommands) await assertSomeProgramStarts([open]);
+    const submission = await open();
     return isLocalCapstone ? { ...submission, title: commands.command } : submission;
   } catch (error) {
     if (!(error instanceof SubmissionRefusedError) || !awaitsResult(flags)) throw error;

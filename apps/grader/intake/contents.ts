@@ -31,6 +31,8 @@ export interface LocatedFile {
 
 export interface SubmissionContents {
   readonly files: readonly LocatedFile[];
+  /** The path of each folder and each opened archive, even if it holds none of the `files`. */
+  readonly folders?: readonly LocatedFile['path'][];
   /** A message for each link or archive that could not be opened. */
   readonly problems: readonly string[];
 }
@@ -65,7 +67,8 @@ export async function listSubmissionContents(
   // An archive that came with our repository can't hold the student's work.
   const isInOurFolder = createOurFolderMatcher(walker.files);
   const problems = walker.problems.filter(({ path }) => !isInOurFolder(path));
-  return { files: walker.files, problems: problems.map(({ message }) => message) };
+  const { files, folders } = walker;
+  return { files, folders, problems: problems.map(({ message }) => message) };
 }
 
 /** Whether the student has handed in a clone of our repository, which has a chapters.ts. */
@@ -85,6 +88,7 @@ export function createOurFolderMatcher(
 
 class SubmissionWalker {
   readonly files: LocatedFile[] = [];
+  readonly folders: LocatedFile['path'][] = [];
   readonly problems: { path: LocatedFile['path']; message: string }[] = [];
   private readonly used = { zipBytes: 0, unpackedBytes: 0, files: 0 };
 
@@ -110,11 +114,12 @@ class SubmissionWalker {
   }
 
   private async visitFolder(folder: IntakeFolder, location: ItemLocation): Promise<void> {
+    this.folders.push(location.path);
     const items = folder.items();
     const names = items.slice(0, submissionLimits.files).map(({ name }) => name);
     const attachmentByName = parseSingleStudentAttachments(names);
 
-    for (const item of items) {
+    for (const item of [...items, ...(folder.emptyFolders?.() ?? [])]) {
       if (isJunkFile(item) || item.name.startsWith('.')) continue;
       await this.visit(item, {
         enclosingFolders: [...location.enclosingFolders, folder],

@@ -18,6 +18,8 @@ import { readOutputLines } from './toolchains.ts';
 export interface Sandbox {
   /** What a program must not see, even if it lies inside a mounted folder. */
   readonly hiddenPaths: readonly string[];
+  /** Whether other students' programs need the same disk. */
+  readonly hasClassmates?: boolean;
   /** Replaces the default budgets. Tests pass small ones. */
   readonly budgets?: Budgets;
 }

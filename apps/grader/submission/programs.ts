@@ -11,11 +11,12 @@ import {
   buildShellRestartLoop,
 } from '../../../lib/grader/child-process/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { createSubfolders } from './confine/copy-folder.ts';
 import { confineCommands } from './process-limits.ts';
 import { buildSandbox } from './sandbox-policy.ts';
 import { isCommandInstalled, readToolVersion } from './toolchains.ts';
 import { restoreUploadName } from '../intake/canvas.ts';
-import type { LocatedFile } from '../intake/contents.ts';
+import type { LocatedFile, SubmissionContents } from '../intake/contents.ts';
 import { listSubmissionContents, submissionLimits } from '../intake/contents.ts';
 import type { IntakeFolder } from '../intake/items.ts';
 import {
@@ -135,13 +136,14 @@ export async function openProgramInFolder(
     return buildSubmission(title, folder.path, scope, commands);
   }
 
-  const files = await restoreUploadNames(await listFilesToUnpack(folder), commands);
+  const contents = await listSubmissionContents(folder);
+  const files = await restoreUploadNames(listFilesToUnpack(contents), commands);
   await unpackFiles(files, scratch);
+  await unpackFolders(contents, files, scratch);
   return buildSubmission(title, scratch, scope, commands);
 }
 
-async function listFilesToUnpack(folder: IntakeFolder): Promise<LocatedFile[]> {
-  const { files, problems } = await listSubmissionContents(folder);
+function listFilesToUnpack({ files, problems }: SubmissionContents): LocatedFile[] {
   if (files.length === 0) {
     throw problems[0] === undefined
       ? new NoWorkError('The submission is empty.')
@@ -202,6 +204,18 @@ async function unpackFiles(files: readonly LocatedFile[], scratch: string): Prom
       );
     }
   }
+}
+
+/** A program may log into a folder that it hands in empty. */
+async function unpackFolders(
+  { folders = [] }: SubmissionContents,
+  files: readonly LocatedFile[],
+  scratch: string,
+): Promise<void> {
+  const shared = files[0]?.path.slice(0, countSharedFolders(files)) ?? [];
+  const inside = folders.filter((path) => shared.every((name, depth) => path[depth] === name));
+  const subfolders = inside.map((path) => join(...path.slice(shared.length)));
+  await createSubfolders(subfolders, scratch);
 }
 
 /** For `work.zip/raft/main.c` and `work.zip/raft/lib/log.c`, this is 2. */

@@ -19,6 +19,8 @@ export interface SandboxPolicy {
   readonly isUsersOwn?: boolean;
   /** Whether the commands of `--exec` and `--build` run in the sandbox. */
   readonly sandboxesCommands?: boolean;
+  /** Whether a whole class is graded. */
+  readonly hasClassmates?: boolean;
   /** Where the course, the submissions, the results, and the failing runs are. */
   readonly privatePaths?: readonly string[];
   /** The folders of the course and of the failing runs, in which a program may lie directly. */
@@ -43,12 +45,13 @@ export const unsandboxedAdvice =
 /** Lists one student's path, and the folder around it, where the classmates' work may lie. */
 export const withSurroundings = (path: string): string[] => [path, dirname(resolve(path))];
 
-export function buildSandbox({ privatePaths = [], chapters = [] }: SandboxPolicy): Sandbox {
+export function buildSandbox(policy: SandboxPolicy): Sandbox {
+  const { privatePaths = [], chapters = [], hasClassmates = false } = policy;
   // The folder around /usr/app is /usr, without which no program starts.
   const systemPaths = listSystemPaths();
   const chapterFolders = chapters.flatMap(({ own }) => own?.folder ?? []);
   const paths = [...privatePaths, ...chapterFolders].map((path) => resolve(path));
-  return { hiddenPaths: paths.filter((path) => !systemPaths.includes(path)) };
+  return { hiddenPaths: paths.filter((path) => !systemPaths.includes(path)), hasClassmates };
 }
 
 /** Whether a copy of this whole folder would hold the course, a solution, or failing runs. */

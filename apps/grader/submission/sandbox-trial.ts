@@ -7,6 +7,7 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
+import { NeedsRepairError } from '../intake/items.ts';
 import { findSandboxProblem, isCommandAvailableInSandbox } from './bubblewrap.ts';
 import { toRealPath } from './confine/mounts.ts';
 import { loadSubmittedNode } from './load.ts';
@@ -16,8 +17,10 @@ import type { SandboxPolicy } from './sandbox-policy.ts';
 import { buildSandbox, unsandboxedAdvice } from './sandbox-policy.ts';
 import type { FoundProgram, Submission } from './types.ts';
 
-const refuseCommands = (reason: string) =>
-  new UsageError(`Nothing was graded, because ${reason} To run the commands ${unsandboxedAdvice}`);
+const formatRefusal = (reason: string) =>
+  `Nothing was graded, because ${reason} To run the commands ${unsandboxedAdvice}`;
+
+const refuseCommands = (reason: string) => new UsageError(formatRefusal(reason));
 
 /** Throws UsageError if there is no sandbox, or if it lacks a tool that the commands begin with. */
 export function assertCommandsFitSandbox(commands: ProgramCommands, policy: SandboxPolicy): void {
@@ -47,8 +50,8 @@ export function assertIsNotCourse(path: string, course: string | undefined): voi
 }
 
 /**
- * Tries the submissions in turn, and closes each. Throws UsageError if some have a program, but
- * none of those starts.
+ * Tries the submissions in turn, and closes each. Throws NeedsRepairError if some have a program,
+ * but none of those starts.
  */
 export async function assertSomeProgramStarts(
   openers: readonly (() => Promise<Submission | undefined>)[],
@@ -68,8 +71,11 @@ export async function assertSomeProgramStarts(
 
   // Add a period, unless the failure already ends a sentence.
   const sentence = firstFailure.replace(/(?<![.?!…])$/, '.');
-  throw refuseCommands(
-    `no submission starts in the sandbox. ${sentence} If that is no mistake in the program, the sandbox may lack a file that the commands need.`,
+  throw new NeedsRepairError(
+    formatRefusal(
+      `no submission starts in the sandbox. ${sentence} If that is no mistake in the program, the sandbox may lack a file that the commands need.`,
+    ),
+    `the program does not start. ${sentence} Fix that, and submit it again. If it starts on your computer, tell your instructor, because the grader's sandbox may lack a file that it needs.`,
   );
 }
 

@@ -45,8 +45,8 @@ export interface ExternalProgram extends LaunchOptions {
   /** The name of the file that was handed in, for messages, if it is known. */
   readonly file?: string;
   /**
-   * If this file exists when a process or the build fails, the program has exceeded a budget, and
-   * the file's text tells the student so. It must be written before the program is stopped.
+   * If this file exists when a process is killed or the build fails, the program has exceeded a
+   * budget, and the file's text tells the student so. It must be written before the kill.
    */
   readonly budgetFile?: string;
 }
@@ -241,7 +241,7 @@ export class ProcessNode extends JsonNode {
       return answer;
     } catch (error) {
       // This comes first, because stopping the process frees the space of its standard error.
-      this.throwIfOutOfResources();
+      this.throwIfOutOfResources(error);
 
       if (error instanceof ProgramEnded) {
         // A restart loop runs the program again in the same process. Any other process is replaced.
@@ -260,12 +260,16 @@ export class ProcessNode extends JsonNode {
   }
 
   /** Throws if an exceeded budget or a full disk explains why the program has just failed. */
-  private throwIfOutOfResources(): void {
-    // A program that has exceeded its budget is graded, even if it has filled the disk.
-    const exceeded = readExceededBudget(this.program.budgetFile);
+  private throwIfOutOfResources(error: unknown): void {
+    const fullDisk = findFullDisk('run', [this.program.folder]);
+
+    // All milestones share the budget's file, so it says nothing about an ordinary crash. But a
+    // program that has exceeded its budget is graded, even if it has filled the disk.
+    const mayBeBudget = error instanceof ProgramKilled || fullDisk !== undefined;
+    const exceeded = mayBeBudget ? readExceededBudget(this.program.budgetFile) : undefined;
     if (exceeded !== undefined) throw new ProtocolViolation(exceeded);
 
-    this.fullDisk ??= findFullDisk('run', [this.program.folder]);
+    this.fullDisk ??= fullDisk;
     this.throwIfDiskWasFull();
   }
 

@@ -6,10 +6,11 @@
 // Each Raft node and each build has a sandbox of its own. Memory and processes are budgeted per
 // sandbox, because the number that run at once depends on the computer. They all share the disk.
 
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { packageRoot } from '../../../../lib/files/root.ts';
-import { NotRunError } from '../../intake/items.ts';
+import { DiskFullError } from '../../../../lib/grader/child-process/disk-space.ts';
 import { measureFolders, readFreeBytes } from './measure-usage.ts';
 
 export interface SandboxBudget {
@@ -63,9 +64,11 @@ export interface WatchedProgram {
 
 let thread: Worker | undefined;
 
-/** Call it before the program starts. Throws NotRunError if the disk has no room for its budget. */
+let watchedRoots: readonly string[] = [];
+
+/** Call it before the program starts. */
 export function watchBudgets(root: string, writableFolders: string[], budgets: Budgets): void {
-  assertRoomFor(budgets, root);
+  watchedRoots = [...watchedRoots.filter(existsSync), root];
   const initialBytes = measureFolders(writableFolders, Infinity);
 
   // The thread that starts a program may block until it ends, so it can't watch by itself.
@@ -75,14 +78,17 @@ export function watchBudgets(root: string, writableFolders: string[], budgets: B
   thread.postMessage({ root, writableFolders, initialBytes, budgets } satisfies WatchedProgram);
 }
 
-/** With less room, a program could fill the disk within its budget, and make others fail. */
-function assertRoomFor({ diskMegabytes }: Budgets, root: string): void {
+/** Throws DiskFullError if a program could fill the disk within its budget. */
+export function assertRoomForBudget(root: string, { diskMegabytes }: Budgets): void {
+  // A running program may hold the missing space, and must not stop the grading that way.
+  if (watchedRoots.some(existsSync)) return;
+
   // A program goes on writing until the next measurement.
   const neededMegabytes = Math.ceil(1.5 * diskMegabytes);
   const freeMegabytes = Math.floor(readFreeBytes(root) / megabyte);
   if (freeMegabytes >= neededMegabytes) return;
 
-  throw new NotRunError(
-    `The program was not run, because the folder for temporary files has only ${freeMegabytes} MB free, and the sandbox needs ${neededMegabytes} MB. Free some space, or set \`TMPDIR\` to a folder on another disk, and then grade again.`,
+  throw new DiskFullError(
+    `ENOSPC: the folder for temporary files, which \`TMPDIR\` sets, has only ${freeMegabytes} MB free, and a class's programs need ${neededMegabytes} MB`,
   );
 }

@@ -58,14 +58,18 @@ export async function writeCopy(contents: FolderContents, target: string): Promi
     writeFileSync(join(target, path), bytes);
   }
 
-  for (const path of contents.subfolders) {
-    await skipIfUnusable(async () => mkdirSync(join(target, path), { recursive: true }));
-  }
+  await createSubfolders(contents.subfolders, target);
 
   // Any file may have been executable. `wx` spares a source whose name differs only in case.
   const options = { mode: 0o755, flag: 'wx' };
   for (const { path, file } of contents.otherFiles) {
     await skipIfUnusable(async () => writeFileSync(join(target, path), await file.read(), options));
+  }
+}
+
+export async function createSubfolders(paths: readonly string[], target: string): Promise<void> {
+  for (const path of paths) {
+    await skipIfUnusable(async () => mkdirSync(join(target, path), { recursive: true }));
   }
 }
 

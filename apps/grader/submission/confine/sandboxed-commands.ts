@@ -10,6 +10,7 @@ import type { Sandbox } from '../bubblewrap.ts';
 import { limitProcessesIfSafe, listSandboxWords, tryInSandbox } from '../bubblewrap.ts';
 import type { SandboxKind } from './budget.ts';
 import {
+  assertRoomForBudget,
   budgetFilesIn,
   budgetVariable,
   defaultBudgets,
@@ -77,6 +78,7 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
 
   const { budgets = defaultBudgets } = sandbox;
   const { budgetFile, stopFile } = budgetFilesIn(root);
+  if (sandbox.hasClassmates) assertRoomForBudget(root, budgets);
   watchBudgets(root, contents.writableFolders, budgets);
 
   function wrap(kind: SandboxKind, script: string, ...options: string[]): string {
@@ -85,7 +87,8 @@ export async function wrapInSandbox(scripts: Scripts, setup: SandboxSetup, sandb
     const limited = limitProcessesIfSafe(2 * budgets[kind].threads) + script;
     const allWords = [...words, ...label, ...options, '--', '/bin/sh', '-c', limited];
     return [
-      `[ -e ${quoteForShell(stopFile)} ] && exit 1`,
+      // This is the exit code of a sandbox that the budget has killed.
+      `[ -e ${quoteForShell(stopFile)} ] && exit 137`,
       volunteerForKill,
       `exec ${allWords.map(quoteForShell).join(' ')}`,
     ].join('\n');

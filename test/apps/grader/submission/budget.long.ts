@@ -7,7 +7,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import test from 'tape';
 import { findSandboxProblem } from '../../../../apps/grader/submission/bubblewrap.ts';
-import { NotRunError } from '../../../../apps/grader/intake/items.ts';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import {
   confineCommands,
@@ -88,13 +87,14 @@ test('a classmate goes on, and the files that were handed in are free', needsSan
 
   t.equal(await text(running.stdout), 'still here');
   t.notOk(existsSync(classmate.budgetFile));
-  t.deepEqual(await once(start(greedy), 'close'), [1, null], 'the other does not start again');
+  t.deepEqual(await once(start(greedy), 'close'), [137, null], 'the other does not start again');
 });
 
-test('a found program is stopped while the grader waits for it', needsSandbox, async (t) => {
+test('a budget explains only the failure that it has caused', needsSandbox, async (t) => {
   const code = `import sys, time
 for line in sys.stdin:
     if "leak" in line: kept = b"x" * 60_000_000; time.sleep(600)
+    if "typo" in line: raise Exception("a typo")
     print('{"state": {"ok": true}}', flush=True)`;
   const file = { kind: 'file', name: 'raft.py', bytes: 1, read: async () => Buffer.from(code) };
   const sandbox = { hiddenPaths: [], budgets };
@@ -104,10 +104,13 @@ for line in sys.stdin:
     sandbox,
   );
   const node = new ProcessNode(program, { secondsPerAnswer: 600 });
+  const nextMilestone = new ProcessNode(program, { secondsPerAnswer: 600 });
   t.teardown(() => node.stop());
+  t.teardown(() => nextMilestone.stop());
   t.teardown(close);
 
   t.throws(() => node.init('leak', []), new RegExp(memorySentence));
+  t.throws(() => nextMilestone.init('typo', []), /a typo/);
 });
 
 test('a build that exceeds its budget fails with that reason', needsSandbox, async (t) => {
@@ -129,11 +132,15 @@ test("exceeding a budget at the start isn't blamed on the sandbox", needsSandbox
   t.equal(readBudgetFile(submitted), diskSentence);
 });
 
-test('a program is not run if the disk has no room for its budget', needsSandbox, async (t) => {
-  const sandbox = { hiddenPaths: [], budgets: { ...budgets, diskMegabytes: 1e12 } };
+test('only a class needs room for a disk budget, and stops without it', needsSandbox, async (t) => {
+  const alone = { hiddenPaths: [], budgets: { ...budgets, diskMegabytes: 1e12 } };
+  const inClass = { ...alone, hasClassmates: true };
+  const tryIn = (sandbox) => confine(t, { command: 'cat' }, {}, sandbox).catch((thrown) => thrown);
 
-  const error = await confine(t, { command: 'cat' }, {}, sandbox).catch((thrown) => thrown);
+  const error = await tryIn(inClass);
 
-  t.ok(error instanceof NotRunError);
+  t.equal(error.code, 'ENOSPC');
   t.match(error.message, /has only \d+ MB free/);
+  t.ok((await tryIn(alone)).command, 'a single program runs');
+  t.ok((await tryIn(inClass)).command, 'the space that another program holds stops nobody');
 });

@@ -8,6 +8,7 @@ import { openClassDownload } from '../../../../apps/grader/intake/class-download
 import { listSubmissionContents } from '../../../../apps/grader/intake/contents.ts';
 import { openIntakeItem } from '../../../../apps/grader/intake/items.ts';
 import { planCopy, writeCopy } from '../../../../apps/grader/submission/confine/copy-folder.ts';
+import { openProgramAtPath } from '../../../../apps/grader/submission/programs.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 /** Copies the raft.py in a submission, and returns the copy's folder. */
@@ -52,6 +53,16 @@ test('an empty folder in a zip or tar file is copied', async (t) => {
 
     t.deepEqual(paths, ['logs', 'logs/nodes', 'raft.py'], name);
   }
+});
+
+test('an archive that is unpacked for `--exec` keeps its empty folders', async (t) => {
+  const files = { 'a/raft.py': '', 'a/logs/nodes/': '', 'a/data/.gitkeep': '', 'b/outside/': '' };
+  const archive = join(createFolderWith({ 'work.zip': await zipFiles(files) }), 'work.zip');
+  const scratch = createFolderWith({});
+
+  await openProgramAtPath(archive, { chapters: [] }, { command: './raft' }, scratch);
+
+  t.deepEqual(listTree(scratch), ['data', 'logs', 'logs/nodes', 'raft.py']);
 });
 
 test("of a class's loose files, a copy has one student's, in their latest version", async (t) => {
