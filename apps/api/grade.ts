@@ -6,7 +6,7 @@
 import { resolve } from 'node:path';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
-import { inStages, isReached } from '../../chapters/capstone/teaching/reached.ts';
+import { allowsNextStage, inStages } from '../../chapters/capstone/teaching/reached.ts';
 import { gradedChapters as chapters } from '../../chapters/chapters.ts';
 import { isFeatureName } from '../../chapters/teaching/features.ts';
 import { featureNames } from '../../chapters/teaching/feature-names.ts';
@@ -109,19 +109,19 @@ const listStages = (against: Against) =>
 /** Grades a node that you trust, in this process and without a sandbox. */
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
   const stages = listStages(against);
-  const results = judgeStages(node, stages, seed);
-
-  const stageNames = stages.map(({ name }) => name);
-  const tests = assignPoints(resolveAssignmentPoints(stages), stageNames, results);
+  const tests = judgeStages(node, stages, seed);
   const report = { submission: 'the node', seed, tests, ...markEstimate(stages, tests) };
 
-  // The capstone's report also says which milestone to work on next.
+  // In the capstone, not every milestone that was judged counts.
   return toGrade(against === capstone ? inStages(stages, report) : report);
 }
 
-/** Judges the stages in order, and stops after the first stage whose safety test fails. */
+/** Judges the stages in order, as far as the node gets. Returns the tests of all stages. */
 function judgeStages(node: RaftNode, stages: readonly Assignment[], seed: number) {
+  const points = resolveAssignmentPoints(stages);
+  const stageNames = stages.map(({ name }) => name);
   const results: UnscoredResult[] = [];
+  const scoreResults = () => assignPoints(points, stageNames, results);
   const passedRuns: PassedRuns[] = [];
 
   for (const [position, stage] of stages.entries()) {
@@ -129,9 +129,9 @@ function judgeStages(node: RaftNode, stages: readonly Assignment[], seed: number
     const judged = judgeStage(node, stage, { seed, laterStages, passedRuns });
     results.push(...judged.results);
     passedRuns.push(...judged.passedForLater);
-    if (!isReached(stage, results)) break;
+    if (!allowsNextStage(stage, scoreResults())) break;
   }
-  return results;
+  return scoreResults();
 }
 
 interface StageOptions {

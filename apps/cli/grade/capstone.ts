@@ -1,6 +1,6 @@
 // What `grade`, `progress`, and `watch` say about the capstone, the Raft that a student writes from
 // scratch. It is graded in "stages": the milestones, and then any extensions that were chosen.
-// A stage is "reached" if its safety test passes, which lets the grader go on to the next stage,
+// A stage is "reached" if its safety test passes, which lets the student go on to the next stage,
 // and "flawless" if all of our tests pass. `nextOf` gives the stage to work on: the first that is
 // not reached, or else the first that is not flawless.
 
@@ -86,6 +86,17 @@ export function describeReachedStage(stage: Assignment, report: Report): string 
   return [heading, ...quoteBehindBar(verdict), ''].join('\n');
 }
 
+/** Returns a line for any stage. Below the lines, the report explains the stage to work on. */
+function describeStage(stage: Assignment, report: Report): string {
+  if (isReached(stage, report.tests)) return describeReachedStage(stage, report);
+
+  const tests = listStageTests(stage, report);
+  const isCounted = tests.some(({ status }) => status !== 'missing');
+  return isCounted
+    ? `✗ ${stage.title}: ${formatScore(tests)}. Not reached yet.\n`
+    : `? ${stage.title}: ${formatScore(tests)}. Not counted yet.\n`;
+}
+
 export const formatStageTitle = (stage: Assignment) =>
   milestones.includes(stage)
     ? `Milestone ${milestones.indexOf(stage) + 1}, ${stage.title}`
@@ -111,7 +122,7 @@ export function describeAllStagesPassed(
   return `${submission} passes ${titles}. No other milestone was checked.`;
 }
 
-/** Formats the output of `grade capstone`: the stages that are reached, and what to do next. */
+/** Formats the output of `grade capstone`: a line for each stage, and what to do next. */
 export function formatCapstoneReport(
   stages: readonly Assignment[],
   report: Report,
@@ -122,7 +133,7 @@ export function formatCapstoneReport(
   const otherReached = reached.filter((stage) => stage !== next);
 
   return [
-    ...reached.map((stage) => describeReachedStage(stage, report)),
+    ...stages.map((stage) => describeStage(stage, report)),
     describeCourseFailures(otherReached, report, color),
     next ? describeNextStage(next, stages, report, color) : describeSuccess(stages, report),
   ].join('');
@@ -165,11 +176,8 @@ function describeNextStage(
 ): string {
   const lines = describeEarlierFailure(next, stages, report, color);
 
-  // The output begins with the reached stages, if there are any, so the change of subject is named.
-  if (stages.some((stage) => isReached(stage, report.tests))) {
-    const subject = isReached(next, report.tests) ? 'the first failing test in' : 'the next step,';
-    lines.push('', `The rest of this report is about ${subject} ${next.title}.`, '');
-  }
+  const subject = isReached(next, report.tests) ? 'the first failing test in' : 'the next step,';
+  lines.push('', `The rest of this report is about ${subject} ${next.title}.`, '');
 
   const [task = '', ...references] = describeStageTask(next);
   lines.push(...wrapToColumns(task, textColumns), ...references, '');

@@ -1,6 +1,6 @@
 // What `watch` says about the capstone, the Raft that a student writes from scratch. It is graded
 // in "stages": the milestones, and then any extensions that were chosen. A stage is "reached" if
-// its safety test passes, which lets the grader go on, and "flawless" if all of our tests pass.
+// its safety test passes, which lets `watch` go on, and "flawless" if all of our tests pass.
 // `nextOf` gives the stage to work on: the first that is not reached, or else the first that is not
 // flawless. The "answer" to a save (answer.ts) shows the progress, and the failure in that stage.
 
@@ -13,6 +13,7 @@ import type { Report } from '../../../lib/grader/report/report.ts';
 import {
   formatScore,
   findMainFailure,
+  isPassed,
   redactHiddenTests,
 } from '../../../lib/grader/report/report.ts';
 import { formatTextReport } from '../../../lib/grader/report/text.ts';
@@ -144,16 +145,16 @@ function buildCapstoneAnswer(stages: readonly Assignment[], checked: CheckedSave
   const next = nextOf(stages, report.tests);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
   const title = applyStyle('strong', 'Capstone');
-  const summary = { tests: formatTestList(reached, next, report), passes: next === undefined };
+  const tests = formatTestList(reached, next, report);
 
   const body = explainStage(next, stages, checked);
   const error = findBlockingCompilerError(checked, next ? body.problem : undefined);
-  if (error) return { ...error, progress: title, ...summary };
+  if (error) return { ...error, progress: title, tests };
 
   const answer = {
     ...withTypeNotes(body, checked),
     progress: [title, ...describeProgress(stages, reached, next, report)].join(' · '),
-    ...summary,
+    tests,
   };
   const otherFlawedStages = reached
     .filter((stage) => stage !== next && !isFlawless(stage, report.tests))
@@ -169,8 +170,9 @@ function explainStage(
   checked: CheckedSave,
 ): WatchAnswerBody {
   const { report, typeCheckerCrash } = checked;
-  const test = next && findMainFailure(listStageTests(next, report));
-  if (!test) {
+  const tests = next ? listStageTests(next, report) : [];
+  const test = findMainFailure(tests) ?? tests.find((each) => !isPassed(each));
+  if (!next || !test) {
     if (typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
 
     const problem = buildPlainProblem(
@@ -217,5 +219,11 @@ function formatTestList(
 ): string {
   const reachedLines = reached.map((stage) => describeReachedStage(stage, report)).join('');
   const options = { color: true, isList: true, ...(next && { only: next.name }) };
-  return reachedLines + formatTextReport(redactHiddenTests(report), options);
+  if (!next || reached.includes(next)) {
+    return reachedLines + formatTextReport(redactHiddenTests(report), options);
+  }
+
+  // The check has stopped at this stage, but `grade` may give points for later ones.
+  const stageList = formatTextReport({ ...report, tests: listStageTests(next, report) }, options);
+  return `${reachedLines}${stageList}These points are for ${next.title} alone. To see your total, use \`grade\`.\n`;
 }

@@ -66,6 +66,10 @@ export const forgettingTimer = (text: string): string =>
 /** Adds an unsafe bug to a node's text: without `upTo`, deleted entries stay on the disk. */
 export const corruptingDisk = (text: string): string => applyCut(text, [/upTo: index, /, '']);
 
+/** Adds an unsafe bug to a node's elections: a vote that arrives twice is counted twice. */
+export const countingVotesTwice = (text: string): string =>
+  applyCut(text, [/if \(!node\.voters\.includes\(reply\.from\)\) /, '']);
+
 /** Compiles and runs a node's text, outside the sandbox, and returns the node. */
 export function loaded(text: string): RaftNode {
   const module = { exports: {} as { default: RaftNode } };

@@ -6,13 +6,16 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { grade } from '../../../../apps/api/grade.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import {
+  countingVotesTwice,
   forgettingTimer,
+  loaded,
   nodeAfter,
   withoutTypeCheck,
 } from '../../../chapters/capstone/partial.ts';
-import { runCliIn, startWatchIn } from '../short-gradings.ts';
+import { runCliIn, startWatchIn, withShortGradings } from '../short-gradings.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { typeError } from '../../../phrases.ts';
 
@@ -119,7 +122,7 @@ for (const language of languages) {
   });
 }
 
-test('grading stops at the first unsafe milestone, and offers a command that shows the run', (t) => {
+test('the report is about the first unsafe milestone, and offers a command that shows the run', (t) => {
   const project = createProjectWithNode(nodeAfter(3));
 
   const { status, stdout } = runCommand(project, 'grade capstone --skip-types --seed 1');
@@ -129,7 +132,7 @@ test('grading stops at the first unsafe milestone, and offers a command that sho
   // '│ That breaks "A leader commits by an entry of its own term"', then the steps, of which ▶
   // marks one (its number, a node, and the message that it gets), and then the command.
   t.match(stdout, /│ That breaks "[^]*│ ▶ +\d+ +. +gets [^]*See this run/);
-  t.doesNotMatch(stdout, /Restart/, 'the fifth milestone is not mentioned');
+  t.match(stdout, /\n\? Restart: 0 of \d+ points\. Not counted yet/, 'the node has no disk');
 
   // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.trace.jsonl"
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
@@ -137,6 +140,29 @@ test('grading stops at the first unsafe milestone, and offers a command that sho
 
   t.match(printedRun, /A leader commits by an entry of its own term/);
   t.end();
+});
+
+test('`grade` and the API go on beyond a safety bug, but `watch` stops, and has no total', async (t) => {
+  const source = countingVotesTwice(nodeAfter(2));
+  const project = createProjectWithNode(source);
+
+  const graded = runCommand(project, 'grade capstone --skip-types --seed 1').stdout;
+  const watched = runCommand(project, 'watch capstone --once').stdout;
+  const byApi = await withShortGradings(async () => grade(loaded(source), 'capstone'));
+
+  // "✗ Elect: 25 of 60 points. Not reached yet.", and a line for each of the other milestones.
+  const lines = graded.split('\n').slice(0, 5);
+  const points = lines.map((line) => Number(/: (\d+) of/.exec(line)[1]));
+  t.deepEqual(
+    points.map((each) => each > 0),
+    [true, true, false, false, false],
+  );
+  t.match(graded, /the next step, Elect[^]*\? capstone-repair: not counted until it passes "/);
+  t.equal(byApi.points, points[0] + points[1]);
+  t.match(graded, RegExp(`\\n${byApi.points} of 430 points`));
+
+  t.match(watched, /for Elect alone[^]*Milestone 1, Elect: \d+ of 60 points/);
+  t.doesNotMatch(watched, /of 430|Replicate/);
 });
 
 test('a safe departure from the paper costs points, but the next milestone is graded', (t) => {

@@ -104,7 +104,7 @@ test('watch shows a mistake that chapter 5 exposes, at no cost, and without spoi
 
   const { status, stdout } = runCliIn(project, ['watch', '4', '--once']);
 
-  t.equal(status, 0);
+  t.equal(status, 1);
   t.match(stdout, fullPointsButNotSolved);
   // A table with the heading "after step 39  term  #1 …", and a row "▶ C  follower    3 …".
   t.match(stdout, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');

@@ -97,7 +97,7 @@ test('a wrong majority function costs no points, but the exercise is not solved 
   const progress = runCliIn(project, ['progress']);
   const grade = runCliIn(project, ['grade', exerciseFile(voting), '--chapter', '3']);
 
-  t.equal(watch.status, 0);
+  t.equal(watch.status, 1);
   // "30 of 30 points\n\n✗ Not solved yet. In a cluster of 2 nodes, … The result is also wrong for
   // clusters of 4 and 6 nodes. … export const majority = …"
   t.match(watch.stdout, /30 of 30 points\s+✗ Not solved yet.*4 and 6 nodes.*const majority/s);
