@@ -3,10 +3,8 @@
 // The command `watch` checks their types too, and the editor must agree with it.
 
 import type { Test } from 'tape';
-import {
-  readChapterRuleFiles,
-  classifySolutionExports,
-} from '../apps/generate/exercises/exercises.ts';
+import { classifySolutionExports } from '../apps/generate/exercises/exercises.ts';
+import { readChapterRuleFiles } from '../apps/generate/exercises/rule-files.ts';
 import { buildSubmittedFromText } from '../apps/grader/intake/imports.ts';
 import { gradedChapters } from '../chapters/chapters.ts';
 import { bugFile, exerciseFile } from '../lib/chapter/files.ts';

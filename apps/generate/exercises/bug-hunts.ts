@@ -8,7 +8,7 @@ import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import { mergeSources } from '../../../lib/exercise/merge-sources.ts';
 import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { readChapterRuleFiles } from './exercises.ts';
+import { readChapterRuleFiles } from './rule-files.ts';
 
 /** Returns the unformatted text of bug.ts. Throws if the planted bug does not fit the rules. */
 export function generateBugHuntSource(chapter: Chapter): string {

@@ -14,7 +14,8 @@ import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import type { DeclaredRule } from './exercises.ts';
-import { listDeclaredRules, readChapterRuleFiles } from './exercises.ts';
+import { listDeclaredRules } from './exercises.ts';
+import { readChapterRuleFiles } from './rule-files.ts';
 
 let cachedProgram: ts.Program | undefined;
 

@@ -9,7 +9,6 @@
 // "variant" is a rule or node that the solution exports, but that the chapter's node does not use.
 // An "attack" is a scripted test of one rule.
 
-import { posix } from 'node:path';
 import ts from 'typescript';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
@@ -34,9 +33,8 @@ import {
   parseTypeScript,
 } from '../../../lib/exercise/typescript-ast.ts';
 import { flattenTree, stringValueOf, parseSyntaxTree } from '../../../lib/exercise/lezer-tree.ts';
-import { readPackageFile } from '../../../lib/files/root.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { exerciseFile, chapterRulesFile } from '../../../lib/chapter/files.ts';
+import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 import {
@@ -46,6 +44,7 @@ import {
   formatApiReferenceComment,
 } from './exercise-comments.ts';
 import { collectInheritedCode } from './inherited.ts';
+import { readChapterRuleFiles } from './rule-files.ts';
 
 /** The source code of one rule in a chapter's solution. */
 export interface DeclaredRule {
@@ -298,17 +297,6 @@ function findRuleDeclaration(rule: RuleInfo): ts.Statement | undefined {
   return readChapterRuleFiles(chapter)
     .flatMap((file) => [...parseTypeScript(file).statements])
     .find((statement) => rules.get(firstDeclaredName(statement)) === rule);
-}
-
-/**
- * Reads the files of a chapter's solution. The main file comes last, after the files that it
- * re-exports with a line such as `export * from './transfer.ts';`.
- */
-export function readChapterRuleFiles({ name }: Chapter): SourceText[] {
-  const mainFile = chapterRulesFile(name);
-  const reExports = [...readPackageFile(mainFile).matchAll(/^export \* from '(.+)';/gm)];
-  const otherFiles = reExports.map(([, path = '']) => posix.join(posix.dirname(mainFile), path));
-  return [...otherFiles, mainFile].map((file) => ({ file, text: readPackageFile(file) }));
 }
 
 /** Returns a chapter's solution as one text, even if it has several files. */
