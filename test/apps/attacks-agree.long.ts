@@ -78,6 +78,7 @@ function askGrade(folder, number, file) {
     marks: toMarks(lines.map((line) => line.includes('✓'))),
     // "30 of 30 points: 14 passed, …"
     isSolved: /^(\d+) of \1 points:/m.test(stdout),
+    points: /^[\d.]+ of \d+ points(?=:)/m.exec(stdout)[0],
   };
 }
 
@@ -114,7 +115,8 @@ async function askWorkshop(page, text) {
     .locator('.attack-progress i')
     .evaluateAll((dots) => dots.map((dot) => dot.className === 'passes'));
   const headline = await verdictOf(page).locator('h2').first().innerText();
-  return { marks: toMarks(passes), isSolved: headline.startsWith('Solved') };
+  const points = await verdictOf(page).locator('.points').innerText();
+  return { marks: toMarks(passes), isSolved: headline.startsWith('Solved'), points };
 }
 
 for (const [position, { name, chapter, text, marks }] of cases.entries()) {
@@ -126,12 +128,13 @@ for (const [position, { name, chapter, text, marks }] of cases.entries()) {
   const compare = async (t, _, page) => {
     const folder = createFolderWith({ [file]: text });
 
-    t.deepEqual(askGrade(folder, number, file), { marks, isSolved }, 'grade');
+    const { points, ...graded } = askGrade(folder, number, file);
+    t.deepEqual(graded, { marks, isSolved }, 'grade');
     t.deepEqual(askTest(folder, number, file), { marks, isSolved }, 'test');
     t.deepEqual(askWatch(folder, number, file), { marks, isSolved, hasPassed: isSolved }, 'watch');
     const survived = marks.replaceAll('-', '').length;
     t.deepEqual(askProgress(folder), { survived, isSolved }, 'progress');
-    t.deepEqual(await askWorkshop(page, text), { marks, isSolved }, 'the workshop');
+    t.deepEqual(await askWorkshop(page, text), { marks, isSolved, points }, 'the workshop');
   };
 
   if (cases[position - 1]?.chapter === chapter) stay(title, compare);

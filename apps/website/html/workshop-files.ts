@@ -9,6 +9,8 @@ import { findRuleNote } from '../../generate/exercises/exercise-comments.ts';
 import { buildReferenceRuleSource } from '../../generate/exercises/exercises.ts';
 import { collectInheritedCode } from '../../generate/exercises/inherited.ts';
 import { listExerciseApiEntries } from '../../generate/exercises/exercise-api.ts';
+import { resolveAssignmentPoints } from '../../grader/course/points.ts';
+import { listGradedTests } from '../../../lib/grader/score/score.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
 import type { SourceText, TextsByPath } from '../../../lib/exercise/merge-sources.ts';
 import { readPackageFile } from '../../../lib/files/root.ts';
@@ -48,7 +50,15 @@ export function buildExerciseData(chapter: Chapter): ExerciseData {
     lessons,
     // These are the functions and fields that the student can use.
     needs: listExerciseApiEntries(chapter).map(({ signature, says }) => ({ signature, says })),
+    points: readPointsByTest(chapter),
   };
+}
+
+function readPointsByTest(chapter: Chapter): Record<string, number> {
+  const points = resolveAssignmentPoints([chapter]).chapters.get(chapter.name);
+  return Object.fromEntries(
+    listGradedTests(chapter).map(({ name }) => [`${chapter.name}/${name}`, points?.get(name) ?? 0]),
+  );
 }
 
 /** The capstone is a whole Raft from a starter file, so no rules of ours fill its gaps. */

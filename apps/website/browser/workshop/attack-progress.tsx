@@ -1,6 +1,7 @@
 // Shows how many attacks (short scripts that each test one rule) the student's node survives, and
 // which ones the last edit has won or lost. Attacks that are still ahead are not named.
 
+import type { RenderableProps } from 'preact';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { countSurvived, chooseLossToShow } from '../../../../lib/exercise/attack-progress.ts';
 import { list } from '../../../../lib/trace/format-values.ts';
@@ -12,8 +13,10 @@ const maxNames = 2;
 const formatAttackNames = (names: readonly string[], nounAfterCount: string) =>
   names.length > maxNames ? `${names.length} ${nounAfterCount}` : list(names);
 
-export function AttackProgressView({ attacks, attackChanges, skippedToAttack }: GradingState) {
-  if (attacks.length === 0) return null;
+/** The `children` stand beside the count. */
+export function AttackProgressView(props: RenderableProps<GradingState>) {
+  const { attacks, attackChanges, skippedToAttack, children } = props;
+  if (attacks.length === 0) return children;
 
   // `skippedToAttack` is a loss of the selected rule, which is shown ahead of other rules' losses.
   const shownAttack = skippedToAttack ?? chooseLossToShow(attacks);
@@ -32,6 +35,7 @@ export function AttackProgressView({ attacks, attackChanges, skippedToAttack }: 
         {countSurvived(attacks)} of {attacks.length} {attacks.length === 1 ? 'attack' : 'attacks'}{' '}
         survived
       </p>
+      {children}
       {attackChanges.won.length > 0 && (
         <p class="won">
           <b>Your node now survives {formatAttackNames(attackChanges.won, 'more attacks')}.</b>

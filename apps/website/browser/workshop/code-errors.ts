@@ -13,3 +13,10 @@ export function isCausedByCode(error: unknown): boolean {
   if (error instanceof LimitError) return !error.wasTooSlow;
   return [ProgramError, ContractError, ThrownError].some((kind) => error instanceof kind);
 }
+
+export function describeCheckError(error: unknown): string {
+  if (error instanceof LimitError && error.mayBeLoop) {
+    return `The grader stops your code because ${error.message}. Is there an endless loop?`;
+  }
+  return error instanceof Error ? error.message : String(error);
+}

@@ -22,4 +22,6 @@ export interface ExerciseData extends ExerciseTexts {
   readonly lessons: Readonly<Record<string, RuleLesson>>;
   /** The functions and fields that the student can use, in any rule. */
   readonly needs: readonly Omit<ApiEntry, 'file'>[];
+  /** What each built-in test is worth, by its ID. The capstone shows no points, and has none. */
+  readonly points?: Readonly<Record<string, number>>;
 }

@@ -10,9 +10,11 @@ interface Props {
   readonly failed: GradingFailure;
   /** The title of the grader's worst failure, if `failed` is another one. */
   readonly worst: string | undefined;
+  /** Whether the page shows a lost attack, and not the run of `failed`. */
+  readonly showsAttack: boolean;
 }
 
-export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
+export function FullVerdict({ failed: { fullText, harmPage, run }, worst, showsAttack }: Props) {
   // The text is rendered only while open, or the browser's search would find it and reveal it.
   const [isOpen, setOpen] = useState(false);
   if (fullText === undefined) return null;
@@ -21,6 +23,11 @@ export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
       <summary class="quiet">The full verdict, with the answer</summary>
       {isOpen && (
         <>
+          {showsAttack && run && (
+            <p>
+              The tests found a separate failing run, so these steps are not those in the picture.
+            </p>
+          )}
           <p class="full-text">{renderInlineCode(fullText)}</p>
           {worst !== undefined && <p>Another run fails, too: {renderInlineCode(worst)}</p>}
           {harmPage !== undefined && (

@@ -14,6 +14,7 @@ import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../../../lib/grader/judge/precheck.ts';
 import { reportAttacks } from '../../../../lib/grader/report/attack-results.ts';
+import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { findFailingTest } from '../../../../lib/grader/exercise-status.ts';
 import type { DiagnosedResults } from '../../../../lib/grader/assess.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
@@ -28,7 +29,7 @@ import type { SourceMap } from '../../../../lib/student-code/stack-locations.ts'
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 import { editorFileNames, buildSourceWithEarlierExercises } from './chapters-to-build-on.ts';
-import { isCausedByCode } from './code-errors.ts';
+import { describeCheckError, isCausedByCode } from './code-errors.ts';
 import type { GradingFailure } from './grading-failure.ts';
 import { describeFailure } from './grading-failure.ts';
 
@@ -63,6 +64,8 @@ export interface GradingResponse {
   readonly wrongFunction?: Problem | undefined;
   /** Whether the safety test passes, so that the next milestone is graded. Only 'all' can tell. */
   readonly isReached: boolean;
+  /** The IDs of the tests that pass. Only 'all' can tell. */
+  readonly passedTests?: readonly string[] | undefined;
   readonly notes: readonly string[];
   /** The first lines that the rules printed: in the failing run, or else in any run. */
   readonly printed: readonly string[];
@@ -93,8 +96,7 @@ onmessage = ({
   response.then(
     (answer) => postMessage({ id, answer }),
     (error: unknown) => {
-      const message = error instanceof Error ? error.message : String(error);
-      postMessage({ id, error: message, blamesCode: isCausedByCode(error) });
+      postMessage({ id, error: describeCheckError(error), blamesCode: isCausedByCode(error) });
     },
   );
 };
@@ -212,6 +214,7 @@ async function buildResponse(
     failed: failingTest && describeFailure(failingTest, diagnosis, assignment, source),
     wrongFunction: results.find((result) => result.wrongFunction)?.wrongFunction,
     isReached: !isSmokeTest && isReached(assignment, results),
+    passedTests: isSmokeTest ? undefined : results.filter(isPassed).map(({ id }) => id),
     notes: isSmokeTest ? [] : resultsOfRuns.flatMap((result) => result.notes ?? []),
     printed: await collectPrintedLines(request.program, diagnosis, sample, 'run'),
     passed: runs.skippableRuns,

@@ -10,7 +10,7 @@ import type { Authorship } from '../../../../lib/exercise/authorship.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { ExplainedCompilerError } from '../../../../lib/type-check/advice/mistakes.ts';
 import { computeExerciseStatus } from '../../../../lib/grader/exercise-status.ts';
-import { isCausedByCode } from './code-errors.ts';
+import { describeCheckError, isCausedByCode } from './code-errors.ts';
 import type { GradingState } from './grading-state.ts';
 import { buildGradingFacts } from './grading-state.ts';
 
@@ -57,7 +57,7 @@ export function buildErrorVerdict(
   error: unknown,
   compilerErrors: readonly ExplainedCompilerError[] = [],
 ): WorkshopVerdict {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = describeCheckError(error);
   return { kind: 'error', message, blamesCode: isCausedByCode(error), compilerErrors };
 }
 

@@ -138,6 +138,7 @@ stay(
     t.notOk((await readWorkshop()).includes('What must hold'));
     await verdict.getByText('The full verdict').click();
     await verdict.getByText('The cause is in count-vote').waitFor();
+    t.match(await verdict.textContent(), /a separate failing run.*The cause is in/s);
 
     // With both guards, the verdict lists all attacks, and links to the chapter's first challenge.
     await submit(page, exerciseWithGuards(duplicateGuard, staleGuard));

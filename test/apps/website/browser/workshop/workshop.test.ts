@@ -12,6 +12,8 @@ import {
   findRuleToSkipTo,
   computeRuleStatus,
 } from '../../../../../apps/website/browser/workshop/rule-status.ts';
+import { buildErrorVerdict } from '../../../../../apps/website/browser/workshop/workshop-verdict.ts';
+import { Sandbox } from '../../../../../lib/grader/sandbox/sandbox.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { listGaps, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
 import { findRuleAtLine } from '../../../../../lib/exercise/rule-at-line.ts';
@@ -272,4 +274,10 @@ longTest('no current exercise gets a note about extra rules', (t) => {
     t.equal(explainExtraGaps(chapter, blankOf(chapter)), undefined, chapter.name);
   }
   t.end();
+});
+
+longTest('code that never finishes loading is asked about an endless loop', async (t) => {
+  const { message } = await Sandbox.load('for (;;);').catch(buildErrorVerdict);
+
+  t.match(message, /^The grader stops your code .* to load\. Is there an endless loop\?$/);
 });
