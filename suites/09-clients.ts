@@ -493,7 +493,7 @@ test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
 });
 
-// After replying to a leader, a node does not vote until one of the node's timers runs out. As an exception, the node may vote for the successor that the leader has chosen. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
+// After replying to a leader, a node does not vote, not even for itself, until a timer runs out that it started with that reply or later. As an exception, the node may vote for the successor that the leader has chosen. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
 // Its code is in lib/checks/properties/client.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');

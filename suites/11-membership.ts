@@ -85,7 +85,7 @@ test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   reaches(t, 'interrupted-snapshots');
 });
 
-// The cluster must keep working while members, including the leader, are removed, added, and replaced. A change must finish even if its first messages are lost, if clients keep writing, or if no client writes at all. If nodes crash during a change, a majority of the old configuration and a majority of the new one must be enough to finish it. With CheckQuorum, a leader that removes itself must step down if it hears from too few voters. If a leader steps down during a change and is reelected, it must still serve clients and carry out changes. The administrator must be told if a request is refused or aborted. (§6, thesis §4.1, §4.2, §4.3)
+// The cluster must keep working while members, including the leader, are removed, added, and replaced. A change must finish even if its first messages are lost, if clients keep writing, or if no client writes at all. If nodes crash during a change, a majority of the old configuration and a majority of the new one must be enough to finish it. A leader that keeps leading must answer the requests that are waiting when the voters change. With CheckQuorum, a leader that removes itself must step down if it hears from too few voters. If a leader steps down during a change and is reelected, it must still serve clients and carry out changes. The administrator must be told if a request is refused or aborted. (§6, thesis §4.1, §4.2, §4.3)
 // Its code is in lib/trials/liveness/membership.ts.
 test("Goal: Members come and go", async (t) => {
   reaches(t, 'changes-of-members');
@@ -553,7 +553,7 @@ test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
 });
 
-// After replying to a leader, a node does not vote until one of the node's timers runs out. As an exception, the node may vote for the successor that the leader has chosen. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
+// After replying to a leader, a node does not vote, not even for itself, until a timer runs out that it started with that reply or later. As an exception, the node may vote for the successor that the leader has chosen. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
 // Its code is in lib/checks/properties/client.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');

@@ -1,6 +1,7 @@
 // Mistakes about who belongs to the cluster, and about handing over leadership.
 
 import type { RaftNode } from '../../lib/node/contract.ts';
+import { isMessage } from '../../lib/node/contract.ts';
 import type { Configuration } from '../../lib/node/log.ts';
 import { logOf } from '../../lib/node/log.ts';
 import { lacking, replacing } from '../../lib/rules/node.ts';
@@ -21,6 +22,7 @@ import {
 } from '../../chapters/11-membership/state.ts';
 import { hosts } from '../plain/family/hosts.ts';
 import { nodeWith } from '../plain/family/node.ts';
+import { textbookNode } from '../plain/family/textbook.ts';
 import type { Bug } from './bug.ts';
 import { isUpToDate } from '../../chapters/04-replication/comparing.ts';
 import { inChapter11 } from './in-chapter.ts';
@@ -82,6 +84,26 @@ const keepsDiscardedVoters: RaftNode = {
     return { state: isKept && configuration ? { ...state, configuration } : state, effects };
   },
 };
+
+/** Our own leader sends nothing to a node that it removes, which would hide the mistake. This one does. */
+const informsRemoved = textbookNode(['membership'], { changes: 'single', informsRemoved: true });
+
+/** Makes a node give up campaigning once a leader's message has removed it from the voters. */
+export const retiringEarly = (node: RaftNode): RaftNode => ({
+  ...node,
+  step(before, event) {
+    const { state, effects } = node.step(before, event);
+    if (event.type === 'AppendEntries') {
+      const isRetired = state.configuration?.flat().includes(state.id) === false;
+      return { state: { ...state, isRetired }, effects };
+    }
+    if (event.type !== 'ElectionTimeout' || !Reflect.get(before, 'isRetired'))
+      return { state, effects };
+
+    const restart = { type: 'restartTimer', timer: 'election' } as const;
+    return { state: { ...before, hearsLeader: false }, effects: [restart] };
+  },
+});
 
 /** The timer that ends a transfer would undo the mistake, so here it ends only one of this term. */
 const keepsUntoldTransfer = replacing(
@@ -400,6 +422,26 @@ export const members: readonly Bug[] = [
     origin: 'thesis §4.1',
     damages: ['use-configuration', 'apply-committed', 'begin-change'],
     node: keepsPendingFlag,
+  },
+  {
+    name: 'removed-follower-retires-early',
+    chapter: 'figure-2+membership',
+    wrong: 'A follower stops campaigning as soon as it receives the entry that removes it.',
+    origin: 'thesis §4.2.2',
+    damages: ['start-election'],
+    node: retiringEarly(informsRemoved),
+    correct: informsRemoved,
+  },
+  {
+    name: 'last-voter-forgets-its-reads',
+    wrong:
+      'A leader looks at its waiting reads only when a peer replies, so it never answers them once it is the only voter.',
+    origin: 'thesis §4.1, §6.4',
+    ...inChapter11(chapter11.answerReads, {
+      when: {
+        'a peer has replied': (me, event) => isMessage(event) && me.peers.includes(event.from),
+      },
+    }),
   },
   {
     name: 'deaf-after-a-restart',

@@ -2,6 +2,7 @@
 
 import { confirmedRound, replyTo, whose } from '../../chapters/09-clients/state.ts';
 import type { Clients, ClientsState } from '../../chapters/09-clients/state.ts';
+import * as chapter7 from '../../chapters/07-prevote/prevote.ts';
 import * as chapter8 from '../../chapters/08-persistence/persistence.ts';
 import * as chapter9 from '../../chapters/09-clients/clients.ts';
 import { readsAtOnce, readsTooEarly } from '../../chapters/09-clients/scenarios/mistakes.ts';
@@ -132,6 +133,22 @@ export const reads: readonly Bug[] = [
     origin: 'thesis §6.4.1; https://github.com/tikv/raft-rs/issues/141',
     damages: ['grant-vote'],
     node: replacing(clients, chapter8.grantVote),
+  },
+  {
+    name: 'lease-outlasts-an-old-timer',
+    wrong:
+      'Only an AppendEntries without entries restarts the election timer, so a follower may campaign right after it has renewed a lease.',
+    origin: 'thesis §6.4.1',
+    ...inChapter9(chapter7.followLeader, {
+      then(me, append, act) {
+        me.role = 'follower';
+        me.leaderId = append.from;
+        me.hearsLeader = true;
+        me.preVotesGranted = [];
+        act.restartContactTimer();
+        if (append.entries.length === 0) act.restartElectionTimer();
+      },
+    }),
   },
   {
     name: 'lease-vote-after-restart',

@@ -13,11 +13,12 @@ import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
 import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/properties/read.ts';
 import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
-import { fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
+import { extraRun, fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { exactlyOnce, clientRetries } from '../../../lib/trials/liveness/clients.ts';
 import { readsAtOldLeader, usesLeases } from '../../../lib/trials/safety/stale-reads.ts';
+import { earlyVotes } from '../../../lib/trials/safety/early-votes.ts';
 import { readsAfterRestart } from '../../../lib/trials/safety/interrupted-reads.ts';
 import { readsAfterElection } from '../../../lib/trials/safety/reads-after-election.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
@@ -46,6 +47,7 @@ export const sessions: Feature = {
     fixedRun(readsAfterElection),
     fixedRun(readsAtOldLeader),
     fixedRun(readsAfterRestart),
+    extraRun(earlyVotes),
   ],
 };
 

@@ -34,6 +34,8 @@ import {
   deposedDuringChange,
   deposedDuringTransfer,
 } from '../../../lib/trials/liveness/deposed-leaders.ts';
+import { halfSentChanges } from '../../../lib/trials/liveness/half-sent-changes.ts';
+import { requestsBeforeChanges } from '../../../lib/trials/liveness/requests-before-changes.ts';
 import { logCompaction } from '../../../lib/trials/liveness/snapshots.ts';
 import {
   changesOfMembers,
@@ -75,6 +77,8 @@ export const membership: Feature = {
     fixedRun(leaseWithLearners),
     extraRun(removalUnderWrites, changesOfMembers),
     extraRun(deposedDuringChange, changesOfMembers),
+    extraRun(halfSentChanges, changesOfMembers),
+    extraRun(requestsBeforeChanges, changesOfMembers),
     extraRun(discardedConfiguration),
   ],
 };

@@ -13,8 +13,8 @@ import { isRecord } from '../../node/canonical.ts';
 import type { Entry } from '../../node/log.ts';
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, isRead, keyOf } from '../../node/key-value.ts';
-import type { CommandResult, Effect, NodeId, NodeState } from '../../node/contract.ts';
-import { isMessage } from '../../node/contract.ts';
+import type { CommandResult, Effect, NodeId, NodeState, TimerName } from '../../node/contract.ts';
+import { isMessage, timeoutEvent, timerNames } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { changesSince, isTable, keysOf, tableOf } from '../../node/table.ts';
 import { formatValue } from '../../trace/format-values.ts';
@@ -23,7 +23,13 @@ import { formatDifferingKeys } from '../differences.ts';
 import { listSentMessages } from '../effects.ts';
 import type { Contradiction, Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
-import { TransferTargets, describeSentVote, messageTermOf, termOf } from '../steps.ts';
+import {
+  TransferTargets,
+  describeSentVote,
+  isFromLeader,
+  messageTermOf,
+  termOf,
+} from '../steps.ts';
 
 /**
  * Invariant: the history of requests and answers is linearizable (§8). Only an answer can break
@@ -404,53 +410,119 @@ export const readsAreFresh = everyStep({
   },
 });
 
+/** A node's latest reply to a leader, which is a promise not to vote for a while. */
+interface PromiseNotToVote extends Fact {
+  /** The leader's term. */
+  readonly term: number;
+  /** The timers that the node has started in the step of the reply, or later. */
+  readonly freshTimers: Set<TimerName>;
+  /** For the report: an election or contact timer from before the reply that has run out since. */
+  staleTimer?: TimerName;
+}
+
 /**
- * Invariant, for leases: after it answers a leader, a node votes in no later term until a timer
- * fires, except in a leadership transfer (thesis §4.2.3, §6.4.1).
+ * Invariant, for leases: after it answers a leader, a node votes in no later term, not even for
+ * itself, until a timer has run out that it started then or later. An older timer may be due at any
+ * moment, so it measures nothing. A leadership transfer is an exception (thesis §4.2.3, §6.4.1).
  */
 export const votersHonorLeases = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
-  says: "After replying to a leader, a node does not vote until one of the node's timers runs out. As an exception, the node may vote for the successor that the leader has chosen.",
+  says: 'After replying to a leader, a node does not vote, not even for itself, until a timer runs out that it started with that reply or later. As an exception, the node may vote for the successor that the leader has chosen.',
   needsHistory: true,
   watch() {
-    /** Each node's latest reply to a leader, which is a promise not to vote for a while. */
-    const promisesNotToVote = new Map<NodeId, Fact & { readonly term: number }>();
+    const promises = new Map<NodeId, PromiseNotToVote>();
     const successors = new TransferTargets();
+
+    const recordTimeout = (now: NodeStep) => {
+      const promise = promises.get(now.node);
+      if (!promise) return;
+
+      // A node may measure its promise by any of its timers, and TimeoutNow counts as a timeout.
+      const timer = findExpiredTimer(now);
+      const isTransfer = (now.interrupted ?? now.event)?.type === 'TimeoutNow';
+      if (isTransfer || (timer && promise.freshTimers.has(timer))) promises.delete(now.node);
+      else if (timer && timer !== 'heartbeat') promise.staleTimer = timer;
+    };
+
+    const checkVote = (now: NodeStep, before?: NodeStep): Contradiction | undefined => {
+      const promise = promises.get(now.node);
+      const vote = promise && findVote(now, before);
+      // A late vote in the leader's own term is allowed, because it can't elect anybody else.
+      if (!vote || vote.term === promise.term) return undefined;
+
+      // A leadership transfer releases the voter from its promise. The candidate may have been
+      // chosen by the leader that got the promise, or by the leader just before this election.
+      const { candidate, term } = vote;
+      if (successors.has(candidate, promise.term) || successors.has(candidate, term - 1)) {
+        promises.delete(now.node);
+        return undefined;
+      }
+
+      const { step, says, staleTimer } = promise;
+      const cause = staleTimer ? `, but does not restart its ${staleTimer} timer` : '';
+      return [{ step, says: says + cause }, vote.says];
+    };
 
     return (now, before) => {
       successors.see(now, before);
-      const { step, node } = now;
-      const state = now.lost ?? now.state;
-      const event = now.interrupted ?? now.event;
+      recordTimeout(now);
+      const contradiction = checkVote(now, before);
 
-      // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
-      if (event?.type.includes('Timeout')) promisesNotToVote.delete(node);
-
-      for (const message of listSentMessages(now.effects)) {
-        const promise = promisesNotToVote.get(node);
-        const term = messageTermOf(message, state);
-
-        // A late vote in the leader's own term is allowed, because it can't elect anybody else.
-        if (promise && isGrantedVote(message) && term !== promise.term) {
-          // A leadership transfer releases the voter from its promise. The candidate may have been
-          // chosen by the leader that got the promise, or by the leader just before this election.
-          const isForSuccessor =
-            successors.has(message.to, promise.term) || successors.has(message.to, term - 1);
-          if (!isForSuccessor) {
-            return [{ step: promise.step, says: promise.says }, describeSentVote(message, state)];
-          }
-          promisesNotToVote.delete(node);
-        }
-
-        // A reply to AppendEntries makes a new promise, unless it rejects a leader of another term.
-        if (message.type !== 'AppendEntriesReply' || !event || !isMessage(event)) continue;
-        const leaderTerm = messageTermOf(event, now.received?.sender ?? state);
-        if (term !== leaderTerm) continue;
-        const says = `${node} answers ${message.to}, the leader of term ${term}`;
-        promisesNotToVote.set(node, { step, says, term });
+      const promise = findNewPromise(now) ?? promises.get(now.node);
+      if (promise) {
+        promises.set(now.node, promise);
+        recordStartedTimers(now, promise);
       }
-      return undefined;
+      return contradiction;
     };
   },
 });
+
+/** The timer that runs out in this step, if any. */
+function findExpiredTimer({ event, interrupted }: NodeStep): TimerName | undefined {
+  const type = (interrupted ?? event)?.type;
+  return timerNames.find((timer) => timeoutEvent[timer].type === type);
+}
+
+function recordStartedTimers(now: NodeStep, promise: PromiseNotToVote): void {
+  // The election timer is running when a node starts.
+  if (now.restarted) promise.freshTimers.add('election');
+  for (const effect of now.effects ?? []) {
+    if (effect.type === 'restartTimer') promise.freshTimers.add(effect.timer);
+  }
+}
+
+/** A reply to AppendEntries makes a new promise, unless it rejects a leader of another term. */
+function findNewPromise(now: NodeStep): PromiseNotToVote | undefined {
+  const { step, node, received } = now;
+  const event = now.interrupted ?? now.event;
+  // A node may hold back a reply until a later event, which is no reason to restart a timer.
+  if (!event || !isMessage(event) || !isFromLeader({ event, received })) return undefined;
+
+  const state = now.lost ?? now.state;
+  const term = messageTermOf(event, received?.sender ?? state);
+  const reply = listSentMessages(now.effects).find(
+    (message) => message.type === 'AppendEntriesReply' && messageTermOf(message, state) === term,
+  );
+  if (!reply) return undefined;
+
+  const says = `${node} answers ${reply.to}, the leader of term ${term}`;
+  return { step, says, term, freshTimers: new Set() };
+}
+
+/** The vote that a node casts in this step: for another node, or by starting an election. */
+function findVote(now: NodeStep, before: NodeStep | undefined) {
+  const state = now.lost ?? now.state;
+  const reply = listSentMessages(now.effects).find(isGrantedVote);
+  if (reply) {
+    const says = describeSentVote(reply, state);
+    return { candidate: reply.to, term: messageTermOf(reply, state), says };
+  }
+
+  // The only voter wins in the step in which it starts its election.
+  const term = termOf(state);
+  const isRunningOrElected = state.role === 'candidate' || state.role === 'leader';
+  if (!isRunningOrElected || !before || term <= termOf(before.state)) return undefined;
+  return { candidate: now.node, term, says: `${now.node} votes for itself in term ${term}` };
+}

@@ -15,6 +15,9 @@ import { leads, logAt, missGoal, catchMissedGoal, oneRunOfEach } from '../trial.
  */
 const maxSteeredSteps = 2000;
 
+/** A leader may advance an operation only with its heartbeats, and a change has several phases. */
+const maxHeartbeats = 6;
+
 const isReplication = ({ type }: Message) => /^(AppendEntries|InstallSnapshot)/.test(type);
 
 /**
@@ -97,6 +100,22 @@ export class Steering {
   }
 
   /**
+   * Delivers the messages within a group until `isReached` holds, with heartbeats of the leader if
+   * they are needed. Other messages are dropped, but those still waiting at the end stay in flight.
+   */
+  deliverUntil(leader: NodeId, group: readonly NodeId[], isReached: (run: Run) => boolean): void {
+    for (let heartbeats = 0; !isReached(this.run); heartbeats++) {
+      if (heartbeats > maxHeartbeats) missGoal(`${leader} does not get that far`);
+      if (heartbeats > 0) this.fireHeartbeat(leader);
+
+      for (let next = this.waiting[0]; next && !isReached(this.run); next = this.waiting[0]) {
+        const { from, to } = next.message;
+        this.act(group.includes(from) && group.includes(to) ? 'deliver' : 'drop', next);
+      }
+    }
+  }
+
+  /**
    * Makes `candidate` win a new term. Its first AppendEntries are dropped, so the logs of the
    * voters stay as they are.
    */
@@ -109,9 +128,9 @@ export class Steering {
 
   /**
    * Makes `candidate` begin a term, with pre-votes from `voters` if it needs them. Returns its
-   * RequestVote messages to them, which are delayed.
+   * RequestVote messages to `receivers`, which are delayed.
    */
-  campaignWithDelay(candidate: NodeId, voters: readonly NodeId[]): Envelope[] {
+  campaignWithDelay(candidate: NodeId, voters: readonly NodeId[], receivers = voters): Envelope[] {
     const { run } = this;
     const group = [candidate, ...voters];
     const termBefore = run.stateOf(candidate).currentTerm;
@@ -119,11 +138,12 @@ export class Steering {
 
     const requests: Envelope[] = [];
     startElection(run, group, candidate);
-    this.deliverWithin(group, (envelope) => {
-      // Until the term begins, the messages are pre-votes, which arrive.
-      if (!hasBegunTerm()) return true;
+    this.deliverWithin([...group, ...receivers], (envelope) => {
+      // Until the term begins, the messages are pre-votes, which arrive within the group.
+      const { type, to } = envelope.message;
+      if (!hasBegunTerm()) return group.includes(to);
 
-      if (envelope.message.type === 'RequestVote') requests.push(this.delay(envelope));
+      if (type === 'RequestVote' && receivers.includes(to)) requests.push(this.delay(envelope));
       return false;
     });
     return requests;

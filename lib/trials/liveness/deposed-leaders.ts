@@ -43,9 +43,6 @@ type Interruption =
 /** The voters when A gets the request. */
 const initialVoters = firstNodeIds(3);
 
-/** A leader may advance an operation only with its heartbeats, and a change has several phases. */
-const maxHeartbeats = 6;
-
 /**
  * How long A is cut off before it gets the request. It is less than an election timeout, so A still
  * leads. But A then steps down for lack of a quorum before it would give up on a transfer.
@@ -87,7 +84,8 @@ export const deposedDuringChange = interruptAtEachStage({
   prepare(steer) {
     // All four nodes start as voters. Remove D, so that the change can add it.
     steer.run.change('A', ...initialVoters);
-    deliverUntil(steer, (run) => !hasDAsVoter(run, 'A'));
+    steer.deliverUntil('A', steer.run.cluster.nodes, (run) => !hasDAsVoter(run, 'A'));
+    steer.dropWaiting();
     steer.commitWrite('A', initialVoters);
   },
   begin(run) {
@@ -183,7 +181,8 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
     run.heal();
   } else {
     operation.begin(run);
-    deliverUntil(steer, interruption.when);
+    steer.deliverUntil('A', nodes, interruption.when);
+    steer.dropWaiting();
   }
 
   // Another node leads for a while, and repairs A's log, so that A can win again.
@@ -196,22 +195,6 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
   steer.fireHeartbeat('A');
   steer.deliverWithin(nodes);
   crashAllExcept(run, votersOf(run, 'A'));
-}
-
-/** Delivers messages, with heartbeats of A if needed, until `isReached` holds. Drops the rest. */
-function deliverUntil(steer: Steering, isReached: (run: Run) => boolean): void {
-  const { run } = steer;
-  for (let heartbeats = 0; !isReached(run); heartbeats++) {
-    if (heartbeats > maxHeartbeats) missGoal('A does not get that far');
-    if (heartbeats > 0) steer.fireHeartbeat('A');
-
-    let next = steer.waiting[0];
-    while (next && !isReached(run)) {
-      steer.act('deliver', next);
-      next = steer.waiting[0];
-    }
-  }
-  steer.dropWaiting();
 }
 
 /** Expects the leader to do its part of a transfer. Other runs test that the target then wins. */

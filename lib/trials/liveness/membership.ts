@@ -83,6 +83,7 @@ export const changesOfMembers: Trial = {
     'The cluster must keep working while members, including the leader, are removed, added, and replaced. ' +
     'A change must finish even if its first messages are lost, if clients keep writing, or if no client writes at all. ' +
     'If nodes crash during a change, a majority of the old configuration and a majority of the new one must be enough to finish it. ' +
+    'A leader that keeps leading must answer the requests that are waiting when the voters change. ' +
     'With CheckQuorum, a leader that removes itself must step down if it hears from too few voters. ' +
     'If a leader steps down during a change and is reelected, it must still serve clients and carry out changes. ' +
     'The administrator must be told if a request is refused or aborted.',

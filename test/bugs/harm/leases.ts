@@ -53,7 +53,7 @@ export const leases: readonly Harm[] = [
         'Raft paper, §6; dissertation, §4.2.3 and §6.4.1. Waiting after a restart is our own addition',
       rules: ['grant-vote'],
       alsoCheck:
-        'a node that has just restarted: it may have replied to a leader right before the crash, so it has to wait, too',
+        'that every message from the leader restarts your timers, so that the node does not start an election of its own too soon. And check a node that has just restarted: it may have replied to a leader right before the crash, so it has to wait, too',
     },
   },
   {

@@ -65,6 +65,8 @@ const failedBy = {
   'removal-under-writes': inZoo('joint-left-only-when-idle'),
   'deposed-during-transfer': inZoo('transfer-outlives-its-term'),
   'deposed-during-change': inZoo('change-outlives-its-term'),
+  'half-sent-changes': inZoo('removed-follower-retires-early'),
+  'requests-before-changes': inZoo('last-voter-forgets-its-reads'),
 
   // The others have no goal, and the node violates a check in them.
   'two-digit-terms': inZoo('last-terms-compared-as-text'),
@@ -86,6 +88,7 @@ const failedBy = {
   'reads-after-election': inZoo('read-before-term-commit'),
   'reads-at-old-leader': inZoo('read-at-once'),
   'reads-after-restart': inZoo('only-node-reads-before-it-leads'),
+  'early-votes': inZoo('lease-outlasts-an-old-timer'),
   'late-snapshots': inZoo('older-snapshot-installed'),
   'snapshot-again': inZoo('installed-again'),
   'vote-after-snapshot': inZoo('empty-log-is-old'),

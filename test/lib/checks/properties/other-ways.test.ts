@@ -12,9 +12,10 @@ import {
   onlyConflictsTruncate,
   onlyLeadersCreateEntries,
 } from '../../../../lib/checks/properties/follower.ts';
-import { isViolated, send, step } from '../written-steps.ts';
+import { isViolated, send, step, violationIn } from '../written-steps.ts';
 
 const heartbeatTimeout = { type: 'HeartbeatTimeout' };
+const restartTimer = (timer) => ({ type: 'restartTimer', timer });
 const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
 
 test('a follower may store and commit later what its leader has sent, but nothing else', (t) => {
@@ -59,10 +60,31 @@ test("after replying to its leader, a node may vote only after a timeout, or for
     step('A', { role: 'leader' }, { type: 'TransferLeadership', target });
 
   t.ok(isAccused(voteForC), 'B votes at once');
-  t.notOk(isAccused(voteForC, step('B', {}, heartbeatTimeout)), 'B may wait by any timer');
+  const firstTick = step('B', {}, heartbeatTimeout, restartTimer('heartbeat'));
+  t.ok(isAccused(voteForC, firstTick), 'a timer from before the reply may be due at any moment');
+  t.notOk(isAccused(voteForC, firstTick, firstTick), 'B may wait by any timer that it starts');
   t.notOk(isAccused({ ...voteForC, preVote: true }), 'a pre-vote is not a vote');
   t.notOk(isAccused(voteForC, transferTo('C')), 'C is the successor');
   t.ok(isAccused(voteForC, transferTo('D')), 'another node is the successor');
+  t.end();
+});
+
+test('after replying to its leader, a node may campaign only on a timer that it has started since', (t) => {
+  const reply = send({ type: 'AppendEntriesReply', from: 'B', to: 'A', term: 2 });
+  const campaign = step('B', { role: 'candidate', currentTerm: 3 }, { type: 'ElectionTimeout' });
+  const violationAfter = (...steps) => violationIn(votersHonorLeases, ...steps, campaign);
+  const withOldTimer = step('B', {}, append, reply, restartTimer('contact'));
+
+  const { earlier, later } = violationAfter(withOldTimer);
+
+  t.equal(
+    earlier.says,
+    'B answers A, the leader of term 2, but does not restart its election timer',
+  );
+  t.equal(later.says, 'B votes for itself in term 3');
+  t.notOk(violationAfter(step('B', {}, append, reply, restartTimer('election'))), 'a new timer');
+  t.notOk(violationAfter(withOldTimer, { ...step('B'), restarted: true }), 'a restart starts one');
+  t.notOk(violationAfter(withOldTimer, step('B', {}, { type: 'ContactTimeout' })), 'B has waited');
   t.end();
 });
 
