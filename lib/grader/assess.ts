@@ -32,7 +32,10 @@ export interface AssessOptions extends JudgeOptions, AttackContext, Pick<ResultC
   readonly attacks?: readonly AttackOutcome[] | undefined;
 }
 
-interface ExplainOptions {
+/** What a course's own tests have found. They run after the node has been judged. */
+type CourseFindings = Pick<Verdict, 'unsafeInCourse'>;
+
+interface ExplainOptions extends CourseFindings {
   /** A second copy of the node, whose errors say where they were thrown. */
   readonly traced?: ResultContext['traced'];
   /** Saves the counterexample where the student can open it. */
@@ -50,7 +53,7 @@ interface Assessment {
   /** Whether the exercise has a todo left. */
   readonly isUnfinished: boolean;
   /** Returns the test results without looking for a counterexample. */
-  readonly unexplained: () => readonly UnscoredResult[];
+  readonly unexplained: (course?: CourseFindings) => readonly UnscoredResult[];
   /**
    * Returns the test results with a diagnosis. Call this last, because shrinking replays many runs,
    * which can use up what the sandbox's limits allow the node.
@@ -78,17 +81,19 @@ export function assessNode(
   // node that runs as a process also breaches it by answering too slowly. (A `JsonNode` wraps a
   // submission that runs in the sandbox or as a process.)
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
-  const causeOfContract = diagnoseContractBreach(assignment, node, verdict);
 
   const wasAttacked = attacks.length > 0 || (isFullGrading && canBeAttacked(node));
   const judged = { ...options, assignment, node, verdict, wasAttacked, outcomes: attacks };
   const isUnfinished = listUnwrittenRules(judged).length > 0;
 
-  function buildResults(diagnosed: ResultContext): readonly UnscoredResult[] {
+  function buildResults(
+    diagnosed: ResultContext,
+    course: CourseFindings = {},
+  ): readonly UnscoredResult[] {
     const notes = node instanceof JsonNode && node.mutates ? [mutationNote] : [];
-    const context = { ...options, ...diagnosed, node, notes, causeOfContract };
+    const context = { ...options, ...diagnosed, node, notes };
 
-    const results = buildTestResults(assignment, verdict, context);
+    const results = buildTestResults(assignment, { ...verdict, ...course }, context);
     // A timeout fails every test, so also report what the runs had found until then.
     const rubricResults = hasTimedOut
       ? addFindingsBeforeTimeout(assignment, results, verdict, node.crash)
@@ -96,19 +101,25 @@ export function assessNode(
     return addAttackResults(rubricResults, judged);
   }
 
-  function explain({ traced: tracedCopy, show }: ExplainOptions = {}): DiagnosedResults {
-    const traced = isTooSlowToTrace(node) ? undefined : tracedCopy;
+  function diagnose(traced: RaftNode | undefined): Diagnosis | undefined {
+    if (hasTimedOut) return undefined;
+    if (verdict.contract !== undefined) return diagnoseContractBreach(assignment, node, verdict);
 
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
     const hasHitLimit = findWorstFailure(verdict)?.kind === 'limit';
     const nodeToDiagnose = hasHitLimit && traced instanceof JsonNode ? traced : node;
-    const diagnosis = diagnoseWorstFailure(assignment, nodeToDiagnose, verdict);
-
-    const shown = diagnosis && show?.(diagnosis);
-    return { diagnosis, results: buildResults({ diagnosis, traced, shown }) };
+    return diagnoseWorstFailure(assignment, nodeToDiagnose, verdict);
   }
 
-  return { verdict, isUnfinished, unexplained: () => buildResults({}), explained: explain };
+  function explain({ traced: tracedCopy, show, ...course }: ExplainOptions = {}): DiagnosedResults {
+    const traced = isTooSlowToTrace(node) ? undefined : tracedCopy;
+    const diagnosis = diagnose(traced);
+    const shown = diagnosis && show?.(diagnosis);
+    return { diagnosis, results: buildResults({ diagnosis, traced, shown }, course) };
+  }
+
+  const unexplained = (course?: CourseFindings) => buildResults({}, course);
+  return { verdict, isUnfinished, unexplained, explained: explain };
 }
 
 /**

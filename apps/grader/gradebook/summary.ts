@@ -62,7 +62,7 @@ export function buildGradebookRow(
   const failed = tests.filter((test) => !isPassed(test));
   const worstFailure = findMainFailureInReport(report) ?? failed[0];
   // A verdict's final colon introduces its details, which the gradebook leaves out.
-  const verdict = (worstFailure?.verdict ?? '').replace(/:\s*$/, '.');
+  const verdict = (worstFailure?.gist ?? worstFailure?.verdict ?? '').replace(/:\s*$/, '.');
   const problem = sanitizeLine(verdict, maxCharactersInProblem);
   const testNotes = tests.map(({ doubt }) => doubt).filter((note) => note !== undefined);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));

@@ -75,6 +75,8 @@ const timers: readonly unknown[] = ['election', 'heartbeat', 'contact'];
 export class ValidatingNode implements RaftNode {
   /** The node's first violation of the contract, as a sentence that says what to change. */
   broken: string | undefined;
+  /** Whether the node's sandbox or process has reported a breach. A process then stops for good. */
+  hasContractError = false;
   /** The name of the first unwritten rule (a `todo` in an exercise) that the node reached. */
   gap: string | undefined;
   /** The latest limit of time, memory, or size that the node exceeded. */
@@ -196,7 +198,10 @@ export class ValidatingNode implements RaftNode {
     try {
       return call();
     } catch (error) {
-      if (error instanceof ContractError) this.fail(error.message);
+      if (error instanceof ContractError) {
+        this.hasContractError = true;
+        this.fail(error.message);
+      }
       if (error instanceof GapError) this.gap ??= error.gap;
       if (error instanceof LimitError) {
         // A node rethrows cached errors, which must not replace a final limit: the limit that

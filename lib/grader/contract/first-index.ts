@@ -74,7 +74,7 @@ export class FirstIndexValidator {
     if (!writesAtZero) return undefined;
 
     if (this.countsFromOne) {
-      return 'a `persist` effect writes an entry at index 0, but log indexes start at 1; set `from` to the index of the first entry that you write';
+      return 'a `persist` effect writes an entry at index 0, but log indexes start at 1; check its `from`, and the index that this is computed from, such as the `prevLogIndex` that the leader has sent';
     }
     if (this.startsWithEntry) return dummyEntryAdvice;
     return adviseCountingFromOne('a `persist` effect writes an entry at index 0');

@@ -18,6 +18,7 @@ import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Cause, ViolatedRequirement } from '../diagnose/evidence.ts';
 import { findSuspectSteps } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
+import { isContractBreach } from '../judge/verdict.ts';
 import type { SourceLocation } from '../../student-code/errors.ts';
 import type { FunctionUse } from './assigned-functions.ts';
 import {
@@ -25,7 +26,7 @@ import {
   describeFunctionUseBriefly,
   findFunctionUseByCause,
 } from './assigned-functions.ts';
-import { blamesRule, describeCause, describeBlamedRule } from './cause.ts';
+import { blamesRule, describeCause } from './cause.ts';
 import type { Explanation, ExplanationNote, RunEnding } from './explanation.ts';
 import { makeNotes, makeSpoilerNotes } from './explanation.ts';
 import { describeDifferencesFromReference, describeBlamedEvent } from './differences.ts';
@@ -48,14 +49,8 @@ import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
-/** The node breaks the interface that every node must have. There is a cause, but no run. */
-interface ContractBreach {
-  readonly breach: string;
-  readonly cause: Cause;
-}
-
 /** What to describe. Only a node's worst failure is diagnosed, so the others have no cause. */
-type Subject = Diagnosis | { readonly undiagnosed: Failure } | ContractBreach;
+type Subject = Diagnosis | { readonly undiagnosed: Failure };
 
 /** What we know about the graded code, apart from its failure. */
 interface Context {
@@ -66,7 +61,7 @@ interface Context {
 }
 
 /** The part of an explanation that depends on which of the four cases applies. */
-type Wording = Pick<Explanation, 'headline' | 'liveHeadline' | 'notes' | 'isStopped'>;
+type Wording = Pick<Explanation, 'headline' | 'liveHeadline' | 'gist' | 'notes' | 'isStopped'>;
 
 /**
  * `stack` has the locations in the submission at which the node throws, the innermost first. If
@@ -80,10 +75,7 @@ export function buildExplanation(
   node?: RaftNode,
 ): Explanation {
   if ('undiagnosed' in subject) return describeUndiagnosed(subject.undiagnosed, stack);
-
-  const context = { assignment, source, stack, node };
-  if ('breach' in subject) return describeBreach(subject, context);
-  return describeDiagnosed(subject, context);
+  return describeDiagnosed(subject, { assignment, source, stack, node });
 }
 
 function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[]): Explanation {
@@ -93,28 +85,6 @@ function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[])
     ? describeViolation(diagnosis, violated)
     : describeThrow(diagnosis, stack);
   return { ...wording, code: [] };
-}
-
-function describeBreach(
-  subject: ContractBreach,
-  { assignment, source, stack, node }: Context,
-): Explanation {
-  const { breach, cause } = subject;
-  const functionNotes = describeSuspectFunctions(assignment, cause, source, node);
-  const summary = summarizeCause(assignment, subject, source, stack, functionNotes);
-
-  const use = findFunctionUseByCause(assignment, cause, source);
-  const ruleText = appendFunctionUse(describeBlamedRule(cause, source), use, source);
-  return {
-    ...summary,
-    headline: breach,
-    liveHeadline: clauseToSentence(breach),
-    notes: [
-      ...summary.notes,
-      ...makeSpoilerNotes({ kind: 'rule', priority: 'required' }, ruleText),
-      ...functionNotes,
-    ],
-  };
 }
 
 function describeDiagnosed(subject: Diagnosis, context: Context): Explanation {
@@ -264,7 +234,12 @@ function describeThrow(
       ? []
       : makeNotes({ kind: 'summary', priority: 'notInFullText' }, symptom, input)),
   ];
-  return { headline: failure.harm, notes, ...(failure.kind === 'limit' && { isStopped: true }) };
+  return {
+    headline: failure.harm,
+    ...(isContractBreach(failure) && { liveHeadline: clauseToSentence(failure.harm) }),
+    notes,
+    ...(failure.kind === 'limit' && { isStopped: true }),
+  };
 }
 
 /** Case 2. Says what the node did, which requirement that violates, the rule, and then the harm. */
@@ -301,6 +276,7 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSo
   return {
     headline: difference === undefined ? event : `${event} ${clauseToSentence(difference)}`,
     liveHeadline: describeHarmAndSymptom(failure),
+    gist: describeHarmAndSymptom(failure),
     notes: [
       ...describeCause(cause, source, { isInHeadline: true }),
       ...makeNotes({ kind: 'harm', priority: 'required' }, describeHarm(failure)),
@@ -402,6 +378,12 @@ function describeMistake(
 }
 
 function describeEnding(failure: Failure, harmCommand: string | undefined): RunEnding {
+  if (isContractBreach(failure)) {
+    const harm = clauseToSentence(failure.harm);
+    const summary = `${harm} ${describeSymptom(failure)}`;
+    return { harm, summary, lesson: '', title: 'A node violates the contract' };
+  }
+
   const { check, violation, plan } = failure;
   if (!check) {
     // No check is violated, so a node has thrown (recorded as a violation), or a goal was missed.

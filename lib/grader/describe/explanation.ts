@@ -14,6 +14,8 @@ export interface Explanation extends Pick<
   readonly headline: string;
   /** The headline for a live screen, if it differs. It doesn't give the repair away. */
   readonly liveHeadline?: string;
+  /** What is wrong, for a reader who sees nothing else, if the headline needs the notes. */
+  readonly gist?: string;
   /** The notes, in reading order. */
   readonly notes: readonly ExplanationNote[];
   /** Absent if there is no run to show. */

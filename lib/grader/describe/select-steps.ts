@@ -15,6 +15,7 @@ import type { Cause } from '../diagnose/evidence.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
 import { findKeySteps, findReceiptOfReply, findSuspectSteps } from '../diagnose/recorded-steps.ts';
 import type { Failure } from '../judge/verdict.ts';
+import { isContractBreach } from '../judge/verdict.ts';
 import { isCustomField, buildShortStepRow, buildFullStepRows } from './step-rows.ts';
 import {
   optionalFieldOf,
@@ -65,6 +66,7 @@ export function selectStepsToNarrate({
     ...interleave(histories, urgentStepsOfHistory, maxNarratedSteps),
   ]);
 
+  const errorLabel = isContractBreach(failure) ? 'violates the contract' : 'throws';
   const narrate = (step: RecordedStep): ToldStep => {
     const isMain = mainSteps.has(step);
     const isInFull = keySteps.includes(step) || counterparts.includes(step);
@@ -75,8 +77,8 @@ export function selectStepsToNarrate({
       step: step.number,
       node: step.node ?? '',
       rows: isInFull
-        ? buildFullStepRows(steps, step)
-        : [buildShortStepRow(steps, step, isEvidence)],
+        ? buildFullStepRows(steps, step, errorLabel)
+        : [buildShortStepRow(steps, step, isEvidence, errorLabel)],
       isInFull,
       isSuspect: findSuspectSteps(failure, cause).includes(step.number),
       ...(isCrashOrRestart(step) && { isCrashOrRestart: true }),

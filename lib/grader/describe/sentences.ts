@@ -80,9 +80,10 @@ export function describeUnchargedFailure(failure: Failure): string {
   const { harm, violation, check } = failure;
   if (!check) return harm;
 
-  // A `difference` only departs from our lesson, and not from the paper.
+  // A `difference` only departs from our lesson, and not from the paper. It is never charged, but
+  // it may be why another test fails, so the note must not call it optional.
   return check.stake === 'difference'
-    ? `${harm} We recommend, but don't require, the following (${violation.paper}): ${check.property.says}`
+    ? `${harm} Our solution avoids that (${violation.paper}): ${check.property.says}`
     : `${harm} The node breaks "${violation.property}" (${violation.paper}).`;
 }
 

@@ -48,10 +48,15 @@ type EffectGroup = [Effect, ...Effect[]];
 
 export const isCustomField = (name: string): boolean => !standardFields.includes(name);
 
-export function buildFullStepRows(steps: readonly RecordedStep[], step: RecordedStep): StepRow[] {
+/** `errorLabel` says what the node does in a step that ends in an error. */
+export function buildFullStepRows(
+  steps: readonly RecordedStep[],
+  step: RecordedStep,
+  errorLabel = 'throws',
+): StepRow[] {
   const { effects = [], lost: crashesMidway, error } = step;
   const eventRow = buildEventRow(steps, step);
-  if (error !== undefined) return [eventRow, makeRow('throws')];
+  if (error !== undefined) return [eventRow, makeRow(errorLabel)];
 
   const changes = listFieldsInOrder(step).flatMap((name) =>
     formatStepFieldChange(step, name, { showsOldValue: true }),
@@ -77,6 +82,7 @@ export function buildShortStepRow(
   steps: readonly RecordedStep[],
   step: RecordedStep,
   isEvidence: (field: string) => boolean,
+  errorLabel = 'throws',
 ): StepRow {
   const { act, node, number, effects = [], lost: crashesMidway, error } = step;
   const label = formatStepEvent(step);
@@ -115,7 +121,7 @@ export function buildShortStepRow(
     ...keepLastEffects(effectParts, { text: '…', isEvidence: true }),
   ];
   if (crashesMidway) outcome.push(...makeParts(['crashes midway']));
-  if (error !== undefined) outcome.push(...makeParts(['throws']));
+  if (error !== undefined) outcome.push(...makeParts([errorLabel]));
 
   // The first part of the outcome is made anew from its text, so that it always counts as evidence.
   const [first, ...rest] = outcome;

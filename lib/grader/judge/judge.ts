@@ -15,7 +15,8 @@ import { Lookahead } from './lookahead.ts';
 import { VerdictBuilder, buildPlayedSchedule } from './verdict-builder.ts';
 import type { Plan } from './plans.ts';
 import { planRuns } from './plans.ts';
-import { selectChecksForNode } from './play.ts';
+import type { RunOutcome } from './play.ts';
+import { playPlan, selectChecksForNode } from './play.ts';
 import { maxFloods, throwLimits, runPolicies } from './run-policies.ts';
 import type { Precheck } from './precheck.ts';
 import type { LivenessFailure, Verdict } from './verdict.ts';
@@ -62,6 +63,13 @@ export function computeVerdict(
   return new Judge(assignment, submitted, seed, options).run();
 }
 
+/** A run may go on after a breach. Its step is known only if nothing has thrown before it. */
+function cutAtBreach(plan: Plan, outcome: RunOutcome, breach: string): Verdict['breach'] {
+  const { acts, threw } = outcome;
+  const stepCount = threw?.error === breach ? threw.violation.later.step : acts.length;
+  return { ...buildPlayedSchedule(plan, outcome), acts: acts.slice(0, stepCount) };
+}
+
 /** Holds the state of one call of `computeVerdict`. */
 class Judge {
   private readonly assignment: Assignment;
@@ -93,6 +101,7 @@ class Judge {
 
   run(): Verdict {
     const { node, results } = this;
+    if (node.broken !== undefined) this.breach = this.findRunWithBreach(node.broken);
     const postponed = this.playMainRuns();
     node.checkNamesAfterRuns(results.missed.size > 0 || results.unsafe !== undefined);
 
@@ -119,6 +128,24 @@ class Judge {
     const isExhausted = hadHitLimitEarlier && node.limit?.isFinal;
     const exhausted = isExhausted ? node.limit?.message : undefined;
     return { ...results.verdict, ...findings, ...(exhausted && { exhausted }) };
+  }
+
+  /** Finds a run that shows a breach which the probing for checks has met outside any run. */
+  private findRunWithBreach(breach: string): Verdict['breach'] {
+    // A process that has stopped would fail in an innocent step.
+    if (this.node.hasContractError) return undefined;
+
+    const validated = new ValidatingNode(this.submitted, this.assignment);
+    for (const plan of this.plans) {
+      this.options.beforeRun?.();
+      const outcome = playPlan(plan, validated, this.assignment.rubric, {
+        checks: [],
+        maxThrows: 1,
+      });
+      if (validated.broken === breach) return cutAtBreach(plan, outcome, breach);
+      if (validated.broken !== undefined || validated.limit) break;
+    }
+    return undefined;
   }
 
   /**
@@ -160,7 +187,7 @@ class Judge {
     const maxThrows = hasThrownTooOften ? 1 : this.maxThrowsPerRun();
     const outcome = this.lookahead.play(plan, node, this.assignment.rubric, { checks, maxThrows });
     results.add(plan, outcome, performance.now() - startMs, node.limitsByMessage);
-    if (node.broken !== undefined) this.breach ??= buildPlayedSchedule(plan, outcome);
+    if (node.broken !== undefined) this.breach ??= cutAtBreach(plan, outcome, node.broken);
   }
 
   /** Lists the checks that can still cost points. Once a node is known to be unsafe, none can. */

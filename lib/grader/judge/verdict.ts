@@ -25,6 +25,8 @@ export interface Verdict {
   readonly missed: ReadonlyMap<Trial, Failure>;
   /** The first violation of a safety check. */
   readonly unsafe?: Failure;
+  /** A sentence that names a safety check which the node violates in a course's own test. */
+  readonly unsafeInCourse?: string | undefined;
   /** The first step that threw or hit a limit, in the runs where that costs points. */
   readonly threw?: Failure;
   /** Set if the cluster stops working in random runs. */
@@ -45,6 +47,13 @@ export interface Verdict {
  */
 export const findWorstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
   unsafe ?? [...missed.values(), ...departures][0];
+
+export const isContractBreach = (failure: Failure): boolean =>
+  failure.kind === 'throw' && failure.isBreach === true;
+
+/** Whether any run has shown the node to be unsafe. */
+export const isShownUnsafe = ({ unsafe, unsafeInCourse }: Verdict): boolean =>
+  unsafe !== undefined || unsafeInCourse !== undefined;
 
 /** The node stops working in the random runs that it cannot have memorized (liveness.ts). */
 export interface LivenessFailure {
@@ -72,9 +81,11 @@ export interface BrokenCheck extends FailedRun {
   readonly violation: Violation;
 }
 
-/** A node throws, or is stopped at a limit. */
+/** A node throws, breaks the contract, or is stopped at a limit. */
 export interface FailedStep extends FailedRun {
   readonly kind: 'throw' | 'limit';
+  /** Set if the node has not thrown itself, but has broken the contract in this step. */
+  readonly isBreach?: true;
   readonly check?: never;
   readonly violation: Violation;
 }

@@ -13,6 +13,7 @@ import type { Trace } from '../../trace/trace.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { renderFindings } from './render.ts';
 import type { Failure } from '../judge/verdict.ts';
+import { isContractBreach } from '../judge/verdict.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import { buildExplanation } from '../describe/describe.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -69,7 +70,7 @@ function recordOrThrow(
     run.listen(() => onStep?.(run.steps));
     replayActs(run, failure);
   });
-  const returnsInvalidValue = validated.broken !== undefined;
+  const returnsInvalidValue = validated.broken !== undefined && !isContractBreach(failure);
   const hasStoppedAnswering = validated.limit?.isFinal;
   if (returnsInvalidValue || hasStoppedAnswering) return undefined;
 
@@ -78,7 +79,11 @@ function recordOrThrow(
 }
 
 /** A failure that violates no check counts against its run's goal, or against `paper` if none. */
-function findFailedTest({ check, plan }: Failure) {
+function findFailedTest(failure: Failure) {
+  // A breach of the contract fails every test.
+  if (isContractBreach(failure)) return { name: 'contract', title: 'Keeps the contract' };
+
+  const { check, plan } = failure;
   if (!check) return plan.goal ?? paperTest;
   return isAboutSafety(check) ? safetyTest : paperTest;
 }

@@ -39,8 +39,10 @@ export function addFindingsBeforeTimeout(
 
     // The worst finding becomes the main failure, which reports show first.
     const isWorst = finding !== undefined && finding === findings[0];
+    // A test with a failure of its own is not just waiting.
+    const { waitsForGoal: _, ...failedResult } = result;
     return {
-      ...result,
+      ...(finding ? failedResult : result),
       ...location,
       details: [...facts, finding?.details].filter(Boolean).join('\n'),
       problem: { says: result.verdict, facts, code: [] },

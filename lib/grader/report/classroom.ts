@@ -3,7 +3,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { addNotFinalTest, isPassed, computeScore } from './report.ts';
-import { explainTest, formatNameWithPoints, sanitizeLine } from './sanitize.ts';
+import { explainTest, formatNameWithWaiting, formatTestPoints, sanitizeLine } from './sanitize.ts';
 
 /**
  * The reporter gets the result in base64, in an environment variable, which Linux limits to
@@ -71,7 +71,7 @@ function listScores(tests: readonly TestResult[]): number[] {
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const toClassroomTest = (test: TestResult, detailsLimit: number) => ({
-  name: formatNameWithPoints(test),
+  name: `${formatNameWithWaiting(test)} ${formatTestPoints(test)}`,
   status: statuses[test.status],
   message: sanitizeLine(test.verdict, detailsLimit === noDetails ? 60 : 300),
   // test_code is the only explanation that the reporter prints for a failed test.

@@ -3,7 +3,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, computeScore, formatScore } from './report.ts';
-import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
+import { explainTest, formatNameWithWaiting, sanitizeLines } from './sanitize.ts';
 
 /** The gradebook keeps the text of every test of every submission in one file. */
 const maxCharactersInDetails = 1000;
@@ -58,7 +58,7 @@ function toClassroom50Test(test: TestResult) {
     ? []
     : [`Before rounding: ${formatScore([test])}.`];
   return {
-    'test-name': sanitizeLine(test.name) || 'A test without a name',
+    'test-name': formatNameWithWaiting(test) || 'A test without a name',
     passed: isPassed(test),
     score: Math.floor(points),
     'max-score': Math.floor(maxPoints),

@@ -3,7 +3,7 @@
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, findMainFailureInReport } from './report.ts';
-import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
+import { explainTest, formatNameWithWaiting, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
 /** The tests have no `task_id`, because our exercises are not divided into Exercism's tasks. */
 export function formatExercismReport(report: Report): string {
@@ -53,7 +53,7 @@ function listTests(report: Report) {
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
 const toExercismTest = (test: TestResult) => ({
-  name: sanitizeLine(test.name),
+  name: formatNameWithWaiting(test),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explainTest(test) }),
   test_code: test.code ?? `// ${test.id}`,

@@ -13,7 +13,7 @@ import {
   redactHiddenTests,
   computeScore,
 } from './report.ts';
-import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
+import { explainTest, formatNameWithWaiting, sanitizeLine, sanitizeLines } from './sanitize.ts';
 import { splitIntoSections } from './sections.ts';
 
 export function formatGradescopeReport(report: Report): string {
@@ -108,7 +108,7 @@ function toGradescopeTest(test: TestResult, positionInChapter: number) {
     score: test.points,
     max_score: test.maxPoints,
     status: isPassed(test) ? 'passed' : 'failed',
-    name: sanitizeLine(test.name),
+    name: formatNameWithWaiting(test),
     name_format: 'text',
     ...(chapter === undefined ? {} : { number: `${chapter}.${positionInChapter + 1}` }),
     output: explainTest(test),

@@ -9,6 +9,7 @@ import {
   estimateNotice,
   groupTestsByChapter,
   isPassed,
+  isWaiting,
   listGradedFiles,
   findMainFailure,
   formatNotFinal,
@@ -19,16 +20,12 @@ import {
   explainTest,
   formatNameWithPoints,
   formatTestNotes,
+  markOf,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
 import { formatChapterName } from './manifest.ts';
-import {
-  isExplainedByCaption,
-  isWaiting,
-  listTestsInOrder,
-  splitIntoSections,
-} from './sections.ts';
+import { isExplainedByCaption, listTestsInOrder, splitIntoSections } from './sections.ts';
 
 const style = `body { font: 1rem/1.5 sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
 pre { white-space: pre-wrap; background: #f6f6f6; padding: 1rem }
@@ -203,8 +200,8 @@ const renderLabel = (test: TestResult): string =>
 
 /** Only a mistake is red. */
 function renderMark(test: TestResult): string {
-  if (isPassed(test)) return '<span class="passed">✓</span>';
-  return isWaiting(test) ? '✗' : '<span class="failed">✗</span>';
+  if (isWaiting(test)) return `<span role="img" aria-label="waiting">${markOf(test)}</span>`;
+  return `<span class="${isPassed(test) ? 'passed' : 'failed'}">${markOf(test)}</span>`;
 }
 
 const renderNotes = (test: TestResult): string[] =>

@@ -3,11 +3,13 @@
 
 import { escapeXml } from '../../presentation/diagram/markup.ts';
 import type { Report, TestResult } from './report.ts';
-import { groupTestsByChapter, computeScore, isPassed } from './report.ts';
+import { groupTestsByChapter, computeScore } from './report.ts';
 import {
   explainTest,
   formatNameWithPoints,
+  formatNameWithWaiting,
   formatTestNotes,
+  markOf,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
@@ -62,7 +64,7 @@ function formatPointsList(chapterTests: readonly TestResult[]): string {
 }
 
 const formatListEntry = (test: TestResult): string =>
-  `${isPassed(test) ? '✓' : '✗'} ${formatNameWithPoints(test)}`;
+  `${markOf(test)} ${formatNameWithPoints(test)}`;
 
 const countTests = (tests: readonly TestResult[]) => ({
   tests: String(tests.length),
@@ -75,7 +77,7 @@ const formatSeconds = (milliseconds: number): string => (milliseconds / 1000).to
 
 function renderTestCase(test: TestResult): string[] {
   const attributes = {
-    name: sanitizeLine(test.name),
+    name: formatNameWithWaiting(test),
     time: formatSeconds(test.milliseconds),
     classname: sanitizeLine(test.chapter),
   };

@@ -43,6 +43,8 @@ export interface TestResult {
   readonly maxPoints: number;
   /** One line: what is wrong. */
   readonly verdict: string;
+  /** Replaces `verdict` where the details are left out, if it makes no sense without them. */
+  readonly gist?: string;
   /** For a failure, several lines that help find the mistake. For a pass, what it covers, or ''. */
   readonly details: string;
   /** Remarks for the student that cost no points, such as a type error. */
@@ -51,6 +53,11 @@ export interface TestResult {
   readonly waitsForTodo?: true;
   /** Whether the test fails only because `safety` does, and so shows no mistake of its own. */
   readonly waitsForSafety?: true;
+  /**
+   * Whether `safety` or `paper` fails only because the node misses a goal, or can't be run at all.
+   * No run has then shown what the test looks for.
+   */
+  readonly waitsForGoal?: true;
   /**
    * Why an instructor should review this result: the file may be the wrong one or fail to load, the
    * points may be too high, or the grading computer may be to blame.
@@ -138,6 +145,12 @@ export interface Report {
 }
 
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
+
+type Waits = Pick<TestResult, 'waitsForGoal' | 'waitsForSafety' | 'waitsForTodo'>;
+
+/** Whether a test earns nothing, but shows no mistake of its own. Its `status` is `failed`. */
+export const isWaiting = ({ waitsForGoal, waitsForSafety, waitsForTodo }: Waits): boolean =>
+  waitsForGoal === true || waitsForSafety === true || waitsForTodo === true;
 
 /**
  * A handout lacks the solution, without which an attack can't tell one rule from the others. So its
@@ -281,9 +294,13 @@ export function redactHiddenTests(report: Report): Report {
     const score = { status, points, maxPoints };
     const id = `${chapter}/hidden-${hiddenCount}`;
     const name = `Hidden test ${hiddenCount}`;
+    const redacted = { id, name, chapter, ...score, details: '', milliseconds: 0 };
+    // A test that waits for a todo has not run, so its verdict gives nothing away.
+    if (test.waitsForTodo) return { ...redacted, verdict: test.verdict, waitsForTodo: true };
+
     const verdict =
       status === 'failed' ? 'The course hides the details of this failure.' : test.verdict;
-    return { id, name, chapter, ...score, verdict, details: '', milliseconds: 0 };
+    return { ...redacted, verdict };
   });
   return { ...report, tests };
 }

@@ -8,13 +8,17 @@ import type { RaftNode } from '../../node/contract.ts';
 import type { UnscoredResult } from './manifest.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
+import type { SourceLocation } from '../../student-code/errors.ts';
+import { describeContractBreach } from '../diagnose/contract-breach.ts';
 import type { Cause } from '../diagnose/evidence.ts';
 import { formatCheckAssertion, formatGoalAssertion } from './tape-code.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
-import { findWorstFailure } from '../judge/verdict.ts';
+import { findWorstFailure, isShownUnsafe } from '../judge/verdict.ts';
 import type { AttackTest, GradedTest } from '../score/score.ts';
 import {
+  failsEveryGoal,
+  failsGoalNeededForSafety,
   paperTest,
   safetyTest,
   scoreVerdict,
@@ -56,15 +60,17 @@ const failTests = (
   tests: readonly GradedTest[],
   failure: Partial<UnscoredResult>,
 ): UnscoredResult[] =>
-  tests.map((test) => ({ ...buildPassingResult(assignment, test), status: 'failed', ...failure }));
+  tests.map((test) => ({
+    ...buildPassingResult(assignment, test),
+    status: 'failed',
+    // A node that can't be judged misses every goal, but has not been shown to be unsafe.
+    ...(test === safetyTest && { waitsForGoal: true }),
+    ...failure,
+  }));
 
 export interface ResultContext {
   /** The worst failure, with its shortened run and its cause. */
   readonly diagnosis?: Diagnosis | undefined;
-  /**
-   * If the node's states or effects have the wrong shape (break the contract): the rule to blame.
-   */
-  readonly causeOfContract?: Cause | undefined;
   /** The diagnosed failure's run, in the forms in which a student can open it. */
   readonly shown?:
     | Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes' | 'debug'>
@@ -110,6 +116,8 @@ export function buildTestResults(
       ...passing,
       status: 'failed',
       ...reportFailure(assignment, verdict, failure, context),
+      ...(test === safetyTest && qualifySafetyFailure(assignment, verdict, context)),
+      ...(test === paperTest && qualifyPaperFailure(assignment, verdict)),
     };
   };
 
@@ -144,21 +152,43 @@ export function buildTestResults(
   ];
 }
 
+/**
+ * A cross beside "Is safe" must mean that a run has shown the node to be unsafe. In any other case,
+ * `safety` either waits for a goal, or is named after what the node has really failed to do.
+ */
+function qualifySafetyFailure(
+  assignment: Assignment,
+  verdict: Verdict,
+  { waived }: ResultContext,
+): Partial<UnscoredResult> {
+  if (isShownUnsafe(verdict)) return {};
+  if (failsGoalNeededForSafety(assignment, verdict, waived)) return { waitsForGoal: true };
+
+  const isCutShort = verdict.keepsFlooding === true || verdict.exhausted !== undefined;
+  const title = isCutShort ? 'Can be checked for safety' : 'Keeps making progress in random runs';
+  return { name: `${assignment.title}: ${title}` };
+}
+
+function qualifyPaperFailure({ rubric }: Assignment, verdict: Verdict): Partial<UnscoredResult> {
+  if (isShownUnsafe(verdict)) return { waitsForSafety: true };
+
+  const waitsForGoal = verdict.keepsFlooding === true || failsEveryGoal(rubric.goals, verdict);
+  return waitsForGoal ? { waitsForGoal } : {};
+}
+
+/** Every test fails with the same verdict. The first one has the run, if there is one. */
 function failForBrokenContract(
   assignment: Assignment,
   breach: string,
-  { causeOfContract: cause, source }: ResultContext,
+  context: ResultContext,
 ): UnscoredResult[] {
-  const says = `the node violates the contract: ${breach}`;
   const tests = listRubricTests(assignment);
-  if (!cause) return failTests(assignment, tests, { verdict: says });
+  const { diagnosis } = context;
+  if (!diagnosis) return failTests(assignment, tests, { verdict: describeContractBreach(breach) });
 
-  const explanation = buildExplanation(assignment, { breach: says, cause }, source);
-  return failTests(assignment, tests, {
-    ...renderFullText(explanation),
-    problem: renderProblem(explanation),
-    ...locateCause(cause, source),
-  });
+  const main = reportMainFailure(assignment, diagnosis, [], context);
+  const results = failTests(assignment, tests, { verdict: main.verdict });
+  return results.map((result, position) => (position === 0 ? { ...result, ...main } : result));
 }
 
 /** Returns the first missed goal, preferring a goal that is worth points. */
@@ -208,28 +238,39 @@ function reportFailure(
   assignment: Assignment,
   verdict: Verdict,
   failure: Failure | string,
-  { diagnosis, shown, source, node, traced }: ResultContext,
+  context: ResultContext,
 ): Partial<UnscoredResult> {
   // A failure that no single run shows is just a sentence.
   if (typeof failure === 'string') return { verdict: failure };
 
   // Only the worst failure is diagnosed, and it becomes the main failure, which reports show first.
+  const { diagnosis, source, node, traced } = context;
   const isMain = diagnosis !== undefined && failure === findWorstFailure(verdict);
   const explainedRun = isMain ? diagnosis.shortest : failure;
   const throwStack = traced ? findThrowStack(traced, explainedRun) : [];
-  const throwLocation = throwStack[0];
-  const subject = isMain ? diagnosis : { undiagnosed: failure };
-  const explanation = buildExplanation(assignment, subject, source, throwStack, node);
-  if (!isMain) return { ...renderFullText(explanation), ...throwLocation };
+  if (isMain) return reportMainFailure(assignment, diagnosis, throwStack, context);
 
+  const subject = { undiagnosed: failure };
+  const explanation = buildExplanation(assignment, subject, source, throwStack, node);
+  return { ...renderFullText(explanation), ...throwStack[0] };
+}
+
+function reportMainFailure(
+  assignment: Assignment,
+  diagnosis: Diagnosis,
+  throwStack: readonly SourceLocation[],
+  { shown, source, node }: ResultContext,
+): Partial<UnscoredResult> & Pick<UnscoredResult, 'verdict'> {
+  const explanation = buildExplanation(assignment, diagnosis, source, throwStack, node);
   return {
     ...renderFullText(explanation),
+    ...(explanation.gist !== undefined && { gist: explanation.gist }),
     isMain: true,
     problem: renderProblem(explanation),
     ...shown,
     ...(diagnosis.cause && reportCause(diagnosis.cause, source)),
     // The line that throws is more exact than the line of the rule, so it overrides that location.
-    ...throwLocation,
+    ...throwStack[0],
   };
 }
 

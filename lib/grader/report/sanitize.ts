@@ -4,6 +4,7 @@
 
 import { stripVTControlCharacters } from 'node:util';
 import type { TestResult } from './report.ts';
+import { isPassed, isWaiting } from './report.ts';
 
 /** Like `sanitizeLines`, but collapses all whitespace, so that the result is one line. */
 export const sanitizeLine = (text: string, limit = 300): string =>
@@ -51,6 +52,19 @@ export function explainTest(test: TestResult, limit?: number): string {
 
 export const formatTestPoints = ({ points, maxPoints }: TestResult): string =>
   `(${points} of ${maxPoints})`;
+
+/** The mark before a test that has run. Only a mistake gets a cross. */
+export function markOf(test: TestResult): string {
+  if (isPassed(test)) return '✓';
+  return isWaiting(test) ? '○' : '✗';
+}
+
+/**
+ * A test's name for a reader that knows only passes and failures. It would put a cross beside "Is
+ * safe" for a node that was never unsafe, so the name has to say that the test only waits.
+ */
+export const formatNameWithWaiting = (test: TestResult): string =>
+  `${isWaiting(test) ? '[waiting] ' : ''}${sanitizeLine(test.name)}`;
 
 /** A test's label in a list: `Voting: one vote a term (2 of 2)`. */
 export const formatNameWithPoints = (test: TestResult): string =>

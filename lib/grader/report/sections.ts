@@ -6,7 +6,7 @@
 
 import { safetyTest } from '../score/score.ts';
 import type { TestResult } from './report.ts';
-import { formatScore } from './report.ts';
+import { formatScore, isWaiting } from './report.ts';
 
 export interface Section {
   /** Such as `Attacks: 10 of 12 points`. The tests that stand by themselves have no heading. */
@@ -41,13 +41,10 @@ export function splitIntoSections(chapterTests: readonly TestResult[]): Section[
   return sections.filter(({ groups }) => groups.length > 0);
 }
 
-/** Whether a test fails without showing a mistake of its own. */
-export const isWaiting = ({ waitsForSafety, waitsForTodo }: TestResult): boolean =>
-  waitsForSafety === true || waitsForTodo === true;
-
 function groupByWaiting(tests: readonly TestResult[]): TestGroup[] {
   return withoutEmpty([
-    { tests: tests.filter((test) => !isWaiting(test)) },
+    // A test that waits for a goal names that goal in its verdict, and so needs no caption.
+    { tests: tests.filter((test) => !test.waitsForTodo && !test.waitsForSafety) },
     {
       caption: 'Waiting for rules that are not written yet:',
       tests: tests.filter((test) => test.waitsForTodo),
@@ -81,11 +78,9 @@ export const listTestsInOrder = (sections: readonly Section[]): TestResult[] =>
 
 const isSafetyResult = ({ id, chapter }: TestResult) => id === `${chapter}/${safetyTest.name}`;
 
-/** Sums up the tests that wait for `safety`, if any, so that they don't pass for mistakes. */
-export function describeWaitForSafety(tests: readonly TestResult[]): string[] {
-  const count = tests.filter(({ waitsForSafety }) => waitsForSafety).length;
+/** Sums up the tests that only wait, if any, so that they don't pass for mistakes. */
+export function describeWaitingTests(tests: readonly TestResult[]): string[] {
+  const count = tests.filter(isWaiting).length;
   if (count === 0) return [];
-  return [
-    `${count === 1 ? '1 test fails' : `${count} tests fail`} only because the safety test does.`,
-  ];
+  return [`${count === 1 ? '1 test is' : `${count} tests are`} only waiting, with no points yet.`];
 }

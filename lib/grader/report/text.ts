@@ -2,12 +2,12 @@
 // the main failure (the one to look at first), and the score. Explanations can contain text from
 // the submission, so they are quoted behind a `│`, where they can't pass for the grader's lines.
 
-import type { TerminalStyle } from '../../terminal/text.ts';
 import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
 import type { Report, TestStatus, TestResult } from './report.ts';
 import {
   estimateNotice,
   isPassed,
+  isWaiting,
   listGradedFiles,
   findMainFailureInReport,
   formatNotFinal,
@@ -18,23 +18,23 @@ import {
   explainTest,
   formatTestNotes,
   formatTestPoints,
+  markOf,
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import {
-  describeWaitForSafety,
-  isExplainedByCaption,
-  isWaiting,
-  splitIntoSections,
-} from './sections.ts';
+import { describeWaitingTests, isExplainedByCaption, splitIntoSections } from './sections.ts';
 
 const maxColumns = 80;
 
-const marks: Readonly<Record<TestStatus, { mark: string; style: TerminalStyle }>> = {
-  passed: { mark: '✓', style: 'good' },
-  failed: { mark: '✗', style: 'bad' },
-  missing: { mark: '?', style: 'bad' },
-};
+const missingMark = '?';
+
+const textMarkOf = (test: TestResult) => (test.status === 'missing' ? missingMark : markOf(test));
+
+/** A test that only waits gets no color. */
+function colorByOutcome(test: TestResult, text: string): string {
+  if (isWaiting(test)) return text;
+  return applyStyle(isPassed(test) ? 'good' : 'bad', text);
+}
 
 interface Options {
   /** Whether to use colors. This also implies a terminal, for which long commands are wrapped. */
@@ -147,7 +147,7 @@ function isSameMistake(one: TestResult, other: TestResult, { files }: Report): b
 }
 
 function formatNeverRan(line: string): string[] {
-  const mark = applyStyle(marks.missing.style, marks.missing.mark);
+  const mark = applyStyle('bad', missingMark);
   const rows = wrapToColumns(sanitizeLine(line, 1000), maxColumns - 2);
   return rows.map((row, position) => `${position === 0 ? mark : ' '} ${row}`);
 }
@@ -188,10 +188,9 @@ function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   return [...lines, ...wrapInMargin(safeText, '    │ ')];
 }
 
-/** Returns one line, or two if the points don't fit after the name. Only a mistake is red. */
+/** Returns one line, or two if the points don't fit after the name. */
 function formatNameAndPoints(test: TestResult): string[] {
-  const { mark, style } = marks[test.status];
-  const name = `  ${isWaiting(test) ? mark : applyStyle(style, mark)} ${sanitizeLine(test.name)}`;
+  const name = `  ${colorByOutcome(test, textMarkOf(test))} ${sanitizeLine(test.name)}`;
   const points = formatTestPoints(test);
 
   const line = `${name} ${points}`;
@@ -203,10 +202,9 @@ export const formatTestFailure = (test: TestResult, color: boolean): string =>
   joinLines(formatFailureLines(test, { isTerminal: color }), color);
 
 function formatFailureLines(test: TestResult, { isTerminal }: { isTerminal: boolean }): string[] {
-  const { mark, style } = marks[test.status];
   const printed = test.problem?.printed ?? [];
   return [
-    applyStyle(style, `${mark} ${sanitizeLine(test.name)}`),
+    colorByOutcome(test, `${textMarkOf(test)} ${sanitizeLine(test.name)}`),
     ...quoteBehindBar(explainTest({ ...test, notes: [] })),
     ...(printed.length > 0 ? ['Your code printed:', ...printed.flatMap(quoteBehindBar)] : []),
     ...formatReplayCommands(test, isTerminal),
@@ -278,11 +276,12 @@ function wrapInMargin(line: string, margin: string): string[] {
 }
 
 function formatScoreLines({ seed, tests, isEstimate }: Report): string[] {
-  const count = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
+  const decided = tests.filter((test) => !isWaiting(test));
+  const count = (wanted: TestStatus) => decided.filter(({ status }) => status === wanted).length;
   const counts = `${count('passed')} passed, ${count('failed')} failed, ${count('missing')} never ran`;
   const isSuccess = tests.length > 0 && tests.every(isPassed);
   return [
-    ...describeWaitForSafety(tests),
+    ...describeWaitingTests(tests),
     applyStyle(isSuccess ? 'good' : 'bad', `${formatScore(tests)}: ${counts}.`),
     ...(isEstimate ? wrapToColumns(estimateNotice, maxColumns) : []),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),

@@ -11,6 +11,7 @@ import type { Trial } from '../../trials/trial.ts';
 import { hasAttacks } from '../judge/attacks.ts';
 import { maxFloods } from '../judge/run-policies.ts';
 import type { Failure, LivenessFailure, Verdict } from '../judge/verdict.ts';
+import { isShownUnsafe } from '../judge/verdict.ts';
 import { slugify } from './test-name.ts';
 
 /** A test that is worth points: a goal, `paper`, `safety`, or the test of an attack. */
@@ -80,10 +81,13 @@ export function scoreVerdict(
   ]);
 }
 
+export const waitsForSafetyReason =
+  'This test waits for the safety test, and counts only once that passes.';
+
 const floodingReason = `Checking stopped early, because the nodes sent too many messages in ${maxFloods} runs.`;
 
 const noGoalReachedReason =
-  'The node fails all the tests that check for progress, so it fails this test, too. Otherwise, a node that does nothing would pass.';
+  'This test waits until the node passes a test that checks for progress. Otherwise, a node that does nothing would pass.';
 
 /**
  * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it
@@ -99,8 +103,8 @@ export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdi
 }
 
 export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict): TestOutcome {
-  const { unsafe, keepsFlooding, threw, noProgress, missed, departures } = verdict;
-  if (unsafe) return 'This test fails because the node fails a safety check.';
+  const { keepsFlooding, threw, noProgress, missed, departures } = verdict;
+  if (isShownUnsafe(verdict)) return waitsForSafetyReason;
   if (keepsFlooding) return floodingReason;
   if (missed.size === goals.length) return noGoalReachedReason;
   if (noProgress?.isTotal) return describeTotalStandstill(noProgress);
@@ -118,28 +122,47 @@ export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict
   return isAlreadyShown ? threw.harm : threw;
 }
 
-export function findSafetyFailureReason(
+/** Finds a missed goal that `safety` requires: one of those that measure the chapter's new idea. */
+const findMissedIdea = (
   { rubric }: Assignment,
-  { unsafe, exhausted, keepsFlooding, noProgress, missed }: Verdict,
+  { missed }: Verdict,
   waivedGoals: readonly string[] = [],
+) => rubric.idea.find((goal) => missed.has(goal) && !waivedGoals.includes(goal.name));
+
+/** Whether the node misses every goal, or does next to nothing in random runs. */
+export const failsEveryGoal = (goals: readonly Trial[], { missed, noProgress }: Verdict): boolean =>
+  missed.size === goals.length || noProgress?.isTotal === true;
+
+/** Whether `safety` can't pass until a goal does. */
+export const failsGoalNeededForSafety = (
+  assignment: Assignment,
+  verdict: Verdict,
+  waivedGoals?: readonly string[],
+): boolean =>
+  failsEveryGoal(assignment.rubric.goals, verdict) ||
+  findMissedIdea(assignment, verdict, waivedGoals) !== undefined;
+
+export function findSafetyFailureReason(
+  assignment: Assignment,
+  verdict: Verdict,
+  waivedGoals?: readonly string[],
 ): TestOutcome {
+  const { unsafe, unsafeInCourse, exhausted, keepsFlooding, noProgress, missed } = verdict;
   if (unsafe) return unsafe;
+  if (unsafeInCourse !== undefined) return unsafeInCourse;
   if (keepsFlooding) return floodingReason;
   if (exhausted !== undefined) {
     return `The node's safety could not be determined, because ${exhausted}.`;
   }
 
-  // A node that does nothing is safe, so these points also require progress. `rubric.idea` has the
-  // goals that measure the chapter's new idea.
-  if (missed.size === rubric.goals.length) return noGoalReachedReason;
-  const missedGoal = rubric.idea.find(
-    (goal) => missed.has(goal) && !waivedGoals.includes(goal.name),
-  );
+  // A node that does nothing is safe, so these points also require progress.
+  if (missed.size === assignment.rubric.goals.length) return noGoalReachedReason;
+  const missedGoal = findMissedIdea(assignment, verdict, waivedGoals);
   if (missedGoal) {
-    return `To earn these points, the node must also pass the test "${missedGoal.title}".`;
+    return `No run was unsafe. But to earn these points, the node must also pass the test "${missedGoal.title}".`;
   }
   if (noProgress) {
-    return `To earn these points, the node must keep making progress. ${noProgress.says}`;
+    return `No run was unsafe. But to earn these points, the node must keep making progress. ${noProgress.says}`;
   }
   return undefined;
 }

@@ -27,6 +27,8 @@ export interface ExecutedTest {
    * throws. The test may have caught them.
    */
   readonly violations: Map<string, Error>;
+  /** The safety properties that were violated in runs in which Raft promises to keep them. */
+  readonly brokenChecks: Set<string>;
 }
 
 /** What tape's types leave out of a test. */
@@ -78,7 +80,7 @@ export class TestLog {
 
   /** Starts to record a top-level test, which must not have started yet. */
   watch(t: TapeTest, name = t.name, code = ''): void {
-    const test: ExecutedTest = { name, code, violations: new Map() };
+    const test: ExecutedTest = { name, code, violations: new Map(), brokenChecks: new Set() };
     this.records.set(t, test);
     t.once('prerun', () => {
       this.tests.push(test);
@@ -97,9 +99,12 @@ export class TestLog {
     watchAssertions(t);
   }
 
-  noteViolation(property: string, error: Error): void {
-    const violations = this.tests.at(-1)?.violations;
-    if (violations && !violations.has(property)) violations.set(property, error);
+  noteViolation(property: string, error: Error, isUnsafe: boolean): void {
+    const test = this.tests.at(-1);
+    if (!test) return;
+
+    if (!test.violations.has(property)) test.violations.set(property, error);
+    if (isUnsafe) test.brokenChecks.add(property);
   }
 
   /** Without `t`, the fault is in the current test. */

@@ -119,3 +119,66 @@ longTest(
     t.match(tap, /^ok 2 [^]*^# ok$/m);
   },
 );
+
+/** Runs one test that plays `script`, and returns the safety check that counts against the node. */
+async function findBrokenCheck(node, script, chapter = voting) {
+  const suite: Suite = (addTest, start) =>
+    addTest('a test', () => script(start('A', 'B', 'C', 'D')));
+  const [{ status, brokenCheck }] = await runSuite(chapter, suite, node, seed);
+  return { status, brokenCheck };
+}
+
+/** A and B campaign in the same term, and both ask C. `between` happens between C's answers. */
+const askForTwoVotes =
+  (between = (_run) => {}) =>
+  (run) => {
+    run.timeout('A');
+    run.timeout('B');
+    run.deliver('RequestVote', 'A', 'C');
+    between(run);
+    run.deliver('RequestVote', 'B', 'C');
+  };
+
+test('a violation in a test names its check, also if the test catches it', async (t) => {
+  const expected = { status: 'failed', brokenCheck: 'A vote counts for one candidate' };
+
+  t.deepEqual(await findBrokenCheck(votesForEveryone, askForTwoVotes()), expected);
+  t.deepEqual(
+    await findBrokenCheck(votesForEveryone, (run) => {
+      try {
+        askForTwoVotes()(run);
+      } catch {}
+    }),
+    expected,
+  );
+});
+
+test('an exception, or a violation that the solution shares, breaks no safety check', async (t) => {
+  const expected = { status: 'failed', brokenCheck: undefined };
+  const throwing = {
+    init: voting.node.init,
+    step() {
+      throw new Error('oops');
+    },
+  };
+  const sameAsSolution = { init: votesForEveryone.init, step: votesForEveryone.step };
+  const generousChapter = { ...voting, node: votesForEveryone };
+
+  t.deepEqual(await findBrokenCheck(throwing, askForTwoVotes()), expected);
+  t.deepEqual(await findBrokenCheck(sameAsSolution, askForTwoVotes(), generousChapter), expected);
+});
+
+test('a violation after `restartEmpty` or `forceNewCluster` breaks no safety check', async (t) => {
+  // D has no part in the rest of the run, so the solution is safe in it.
+  const afterRestart = (method) => (run) => {
+    run.crash('D');
+    run[method]('D');
+    askForTwoVotes()(run);
+  };
+
+  for (const method of ['restartEmpty', 'forceNewCluster']) {
+    const outcome = await findBrokenCheck(votesForEveryone, afterRestart(method));
+
+    t.deepEqual(outcome, { status: 'failed', brokenCheck: undefined }, method);
+  }
+});

@@ -93,3 +93,39 @@ test('a node that runs out of memory in a hidden test still passes a visible one
 
   t.deepEqual([secret.status, open.status], ['failed', 'passed']);
 });
+
+test('a violation in a hidden test fails safety, which names only the check', async (t) => {
+  const voting = chapterNamed('03-voting');
+  // The node forgets its vote only in a cluster with SECRET, which none of our own runs has.
+  const text = readMergedSolution(voting).replace(
+    'me.votedFor = request.from;',
+    "if (!me.peers.includes('SECRET')) $&",
+  );
+  const twoVotes = `import test from 'tape';
+    import { underTest } from 'raft-notebook';
+    const { start } = underTest(3);
+    test('Two rivals', async () => {
+      const run = start('SECRET', 'B', 'C');
+      for (const id of ['SECRET', 'B']) run.timeout(id);
+      for (const id of ['SECRET', 'B']) run.deliver('RequestVote', id, 'C');
+    });`;
+  const suite = join(createFolderWith({ 'course.ts': twoVotes }), 'course.ts');
+  const submitted = buildSubmittedFromText(voting, text);
+  const job = { kind: 'runs', chapter: voting.name, seed: 1, waived: [], submitted, suite };
+  const gradeHiding = async (hidden) =>
+    (await withShortGradings(() => judgeJob({ ...job, hidden }))).results;
+  const safetyIn = (results) => results.find(({ id }) => id === '03-voting/safety');
+
+  const results = await gradeHiding(['03-voting/two-rivals']);
+  const withNothingHidden = await gradeHiding([]);
+
+  t.equal(safetyIn(results).status, 'failed');
+  t.equal(
+    safetyIn(results).verdict,
+    'The node breaks "A vote counts for one candidate" in a hidden test of the course.',
+  );
+  t.match(results.at(-1).details, /SECRET/, 'the instructor keeps the details');
+  t.doesNotMatch(JSON.stringify(results.slice(0, -1)), /SECRET|Two rivals/);
+  t.match(safetyIn(withNothingHidden).verdict, /in the course's test "Voting: Two rivals"/);
+  t.ok(withNothingHidden.at(-1).isMain, 'the test with the run is shown first');
+});

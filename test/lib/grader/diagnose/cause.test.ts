@@ -236,6 +236,6 @@ test('a write at index 0 gets different advice once the node has written at inde
   const laterAdvice = checkWriteAt(0);
 
   t.match(firstAdvice, /log indexes must start at 1, as in Figure 2/);
-  t.match(laterAdvice, /set `from` to the index of the first entry/);
+  t.match(laterAdvice, /check its `from`, and the index that this is computed from/);
   t.end();
 });

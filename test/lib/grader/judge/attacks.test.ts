@@ -55,3 +55,17 @@ test('a safe node gains no attack by looping forever in an earlier one', (t) => 
   );
   t.end();
 });
+
+test('a node that renames a rule and adds a field still loses the attacks on that rule', async (t) => {
+  const voting = chapterNamed('03-voting');
+  const faulty = withEdits(readMergedSolution(voting), [
+    ['me.votedFor = request.from;', ''],
+    ["name: 'grant-vote'", "name: 'give-vote'"],
+    ['votesGranted: [],', 'votesGranted: [], seen: 0,'],
+  ]);
+
+  const outcomes = judgeAttacks(voting, await loadExercise(voting, faulty));
+
+  const lost = outcomes.filter(({ status }) => status === 'lost').map(({ attack }) => attack.name);
+  t.deepEqual(lost, ['two candidates in one term']);
+});

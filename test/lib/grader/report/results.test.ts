@@ -7,6 +7,7 @@ import test from 'tape';
 import { smallRun } from '../../../../lib/chapter/graded-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
+import { markOf } from '../../../../lib/grader/report/sanitize.ts';
 import { ThrownError } from '../../../../lib/student-code/errors.ts';
 import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
 import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
@@ -53,7 +54,7 @@ test('each kind of finding fails its tests, and the last failed test mentions it
     { found: {}, fails: [] },
     // "No second." is the made-up harm of missing that goal.
     { found: missedGoals(second), fails: ['second'], mentions: 'No second.' },
-    // 'To earn these points, the node must also pass the test "The idea goal".'
+    // '… to earn these points, the node must also pass the test "The idea goal".'
     { found: missedGoals(idea), fails: ['idea', 'safety'], mentions: idea.title },
     { found: missedGoals(idea), waived: ['idea'], fails: ['idea'], mentions: 'No idea.' },
     { found: { departures: [departure] }, fails: ['paper'], mentions: departure.harm },
@@ -83,6 +84,40 @@ test('a gap marks every test as waiting for a todo, and other failures mark none
   t.deepEqual(listWaiting({ gap: 'grant-vote' }), testNames);
   t.deepEqual(listWaiting({ contract: 'it has no role' }), []);
   t.deepEqual(listWaiting({ unsafe }), []);
+  t.end();
+});
+
+test('"Is safe" gets a cross only if a run has shown the node to be unsafe', (t) => {
+  const stalls = { says: 'It stalls.', isTotal: false };
+  // The marks are in the order of `testNames`, and the title is that of `safety`.
+  const cases = [
+    [{ unsafe }, '✓✓✓○✗', 'Is safe'],
+    [{ unsafe, ...missedGoals(idea) }, '✗✓✓○✗', 'Is safe'],
+    [{ unsafeInCourse: 'It breaks a check.' }, '✓✓✓○✗', 'Is safe'],
+    [missedGoals(idea), '✗✓✓✓○', 'Is safe'],
+    [missedGoals(idea, second, third), '✗✗✗○○', 'Is safe'],
+    [{ noProgress: { ...stalls, isTotal: true } }, '✗✗✗○○', 'Is safe'],
+    [{ contract: 'it has no role' }, '✗✗✗✗○', 'Is safe'],
+    [{ gap: 'grant-vote' }, '○○○○○', 'Is safe'],
+    [{ noProgress: stalls }, '✓✓✓✓✗', 'Keeps making progress'],
+    [{ exhausted: 'it loops' }, '✓✓✓✓✗', 'Can be checked for safety'],
+  ];
+
+  for (const [found, marks, title] of cases) {
+    const results = resultsFor(found);
+
+    t.equal(results.map(markOf).join(''), marks, Object.keys(found).join(', '));
+    t.match(resultNamed('safety', results).name, RegExp(`^Voting: ${title}`));
+  }
+  t.end();
+});
+
+test('a difference from our lesson is not called optional, since it may cost a goal', (t) => {
+  const found = { differences: [difference], ...missedGoals(second) };
+
+  t.deepEqual(resultNamed('paper', resultsFor(found)).notes, [
+    'The harm of difference. Our solution avoids that (§5): It must rest.',
+  ]);
   t.end();
 });
 
@@ -201,12 +236,13 @@ test("the notes on the diagnosed run come before paper's other notes, and replac
   t.end();
 });
 
-test('a broken contract points at the rule that breaks it', (t) => {
-  const context = { causeOfContract: cause, source };
+test('a broken contract points at the rule that breaks it, and has its run', (t) => {
+  const diagnosis = { shortest: { ...throwFailure, isBreach: true }, cause };
+  const context = { diagnosis, source, shown: { trace: 'the run' } };
 
-  const [{ problem, file, line }] = resultsFor({ contract: 'it has no role' }, context);
+  const [{ problem, file, line, trace }] = resultsFor({ contract: 'it has no role' }, context);
 
-  t.deepEqual([problem.rules, file, line], [['grant-vote'], 'ada.ts', 2]);
+  t.deepEqual([problem.rules, file, line, trace], [['grant-vote'], 'ada.ts', 2, 'the run']);
   t.end();
 });
 

@@ -52,16 +52,16 @@ test('the text lists the attacks, and then safety and the tests that need it', (
   Safety, and the tests that need it: 0 of 6 points
   ✗ safety (0 of 2)
   Waiting for the safety test to pass:
-  ✗ stays (0 of 2)
-  ✗ paper (0 of 2)
+  ○ stays (0 of 2)
+  ○ paper (0 of 2)
 
 ✗ safety
   │ C votes twice.
   │
   │ In step 4.
 
-2 tests fail only because the safety test does.
-4 of 12 points: 2 passed, 4 failed, 0 never ran.
+2 tests are only waiting, with no points yet.
+4 of 12 points: 2 passed, 2 failed, 0 never ran.
 `,
   );
   t.end();
@@ -111,10 +111,21 @@ for (const format of ['html', 'tap', 'junit']) {
   });
 }
 
+test('in every format, a test that only waits looks different from one that failed', (t) => {
+  // The label is `○ stays`, `○</span> stays`, or `[waiting] stays`.
+  const waitingLabel = (name) => RegExp(`(○(</span>)?|\\[waiting\\]) ${name}\\b`);
+
+  for (const format of Object.keys(reportFormats)) {
+    t.match(write(format), waitingLabel('stays'), format);
+    t.doesNotMatch(write(format), waitingLabel('(safety|survives-rivals)'), format);
+  }
+  t.end();
+});
+
 test('a TAP reader that skips subtests gets one line for the tests that wait for safety', (t) => {
   const [, belowSubtest] = write('tap').split('not ok 1 - 03-voting');
 
-  t.match(belowSubtest, /C votes twice[^]*C votes for both[^]*2 tests fail only because/);
+  t.match(belowSubtest, /C votes twice[^]*C votes for both[^]*2 tests are only waiting/);
   t.ok(write('tap').includes(needsSafety), 'the subtest has their verdict');
   t.notOk(belowSubtest.includes(needsSafety));
   t.end();
@@ -124,7 +135,7 @@ test('Gradescope numbers the tests in their order, and has the verdict and total
   const { output, tests } = JSON.parse(write('gradescope'));
 
   t.deepEqual(tests.map(({ number, name }) => `${number} ${name}`).slice(2, 5), [
-    '3.3 paper',
+    '3.3 [waiting] paper',
     '3.4 safety',
     '3.5 survives-delay',
   ]);
@@ -149,7 +160,7 @@ test("GitHub Classroom's reporter, which prints only names, gets the points in t
 test('if the first failure only needs safety, Exercism gets the verdict in it, too', (t) => {
   const firstFailure = JSON.parse(write('exercism')).tests.find(({ status }) => status === 'fail');
 
-  t.equal(firstFailure.name, 'stays');
+  t.equal(firstFailure.name, '[waiting] stays');
   t.match(firstFailure.message, /C votes twice\./);
   t.end();
 });

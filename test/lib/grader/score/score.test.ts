@@ -119,10 +119,10 @@ test('paper fails with its first failing run, or with a sentence if a goal shows
   t.end();
 });
 
-test('a node that reaches no goal is told that paper fails, and nothing about points', (t) => {
+test('a node that reaches no goal is told that paper waits, and nothing about points', (t) => {
   const reason = findPaperFailureReason(goals, verdictWith(missedGoals(...goals)));
 
-  t.match(reason, /fails all the tests that check for progress, so it fails this test, too/);
+  t.match(reason, /waits until the node passes a test that checks for progress/);
   t.doesNotMatch(reason, /points/);
   t.end();
 });
