@@ -3,6 +3,7 @@
 // rule, the panel also has a switch that replays the run without that rule.
 
 import { useMemo, useRef } from 'preact/hooks';
+import { useLetterKey } from '../lecture/presentation.ts';
 import type { Figure } from './marker.ts';
 import type { FigurePlayer } from './player.ts';
 import { positionAfterFlip } from './position.ts';
@@ -13,6 +14,8 @@ import { isSwitchedOff } from './rule-switch.ts';
 interface Props {
   readonly player: FigurePlayer;
   readonly figure: Figure;
+  /** True if the figure is presented or embedded. The key R then flips the rule's switch. */
+  readonly isFullSize: boolean;
   /** Gives the keyboard's focus to the Next below the picture. */
   readonly focusNext: () => void;
 }
@@ -23,7 +26,7 @@ const promptClasses: Partial<Record<FigurePrompt['kind'], string>> = {
   'without rule': 'wrong',
 };
 
-export function InvitationPanel({ player, figure, focusNext }: Props) {
+export function InvitationPanel({ player, figure, isFullSize, focusNext }: Props) {
   const rule = figure.marker?.rule;
   const isOff = isSwitchedOff(figure, player.live);
 
@@ -46,6 +49,8 @@ export function InvitationPanel({ player, figure, focusNext }: Props) {
     player.pause();
     player.change(positionAfterFlip(figure, player));
   };
+  useLetterKey(isFullSize && rule !== undefined, 'r', flip);
+
   const startOver = () => {
     player.pause();
     player.change(figure.original);

@@ -189,7 +189,7 @@ export function LiveFigure({ shared, warning, isBorrowed, keptIn, ...figure }: P
           </p>
         )}
         {marker && (marker.rule || !isFullSize) && (
-          <InvitationPanel {...{ player, figure, focusNext }} />
+          <InvitationPanel {...{ player, figure, isFullSize, focusNext }} />
         )}
       </header>
       <ClusterView

@@ -87,3 +87,16 @@ export function useClicker(
     return () => listening.abort();
   });
 }
+
+/** Calls `onPress` for a letter in either case, whichever element has the focus. */
+export function useLetterKey(isEnabled: boolean, letter: string, onPress: () => void): void {
+  useLayoutEffect(() => {
+    if (!isEnabled) return undefined;
+    const handleKey = ({ key, repeat, altKey, ctrlKey, metaKey }: KeyboardEvent) => {
+      if (repeat || altKey || ctrlKey || metaKey) return;
+      if (key.toLowerCase() === letter) onPress();
+    };
+    addEventListener('keydown', handleKey);
+    return () => removeEventListener('keydown', handleKey);
+  });
+}

@@ -254,6 +254,27 @@ visit(
 );
 
 visit(
+  "in a presentation, R flips a rule's switch off and on again",
+  'chapters/02-terms/index.html',
+  async (t, _, page) => {
+    const figure = page.locator('.live:has(.invitation [role=switch])').first();
+    const ruleSwitch = figure.getByRole('switch');
+    await pressButton(figure, 'Present');
+
+    await page.keyboard.press('r');
+    t.notOk(await ruleSwitch.isChecked(), 'off');
+
+    await page.keyboard.press('r');
+    t.ok(await ruleSwitch.isChecked(), 'on');
+
+    await page.keyboard.press('Escape');
+    await page.waitForFunction('!document.querySelector(".full-size")');
+    await page.keyboard.press('r');
+    t.ok(await ruleSwitch.isChecked(), 'the key does nothing in the lesson');
+  },
+);
+
+visit(
   'if nodes may vote twice, two properties are marked as broken',
   votingLesson,
   async (t, live) => {
