@@ -45,3 +45,12 @@ longTest("the hint for a move on a node has the words of that node's menu", (t) 
   t.deepEqual(faults, []);
   t.end();
 });
+
+test('among two messages on a link, the hint names the right one by its label and its age', (t) => {
+  const { chapter, challenge } = gameNamed('late-eraser');
+
+  const hints = listChallengeHints(chapter, challenge, ['heartbeat A', 'ask A x=1']);
+
+  t.equal(hints.at(-1), 'Next, deliver the AppendEntries from A to B (“x=1”, the newest one).');
+  t.end();
+});
