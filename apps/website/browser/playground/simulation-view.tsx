@@ -97,9 +97,6 @@ export function SimulationView({ shared, controls, onDiscard, isSimple = false, 
 
   const findCrashOrRestart = (nodeId: string) =>
     moves.find(({ on, act }) => on === nodeId && ['crash', 'restart'].includes(act.type));
-  const invitation = isSimple
-    ? 'Click a server to crash or restart it. Drag one away to cut it off.'
-    : 'Click a node. Pause to click a message.';
 
   return (
     <article
@@ -133,7 +130,7 @@ export function SimulationView({ shared, controls, onDiscard, isSimple = false, 
                   ? describeForBeginner(world, { isPaused: !isPlaying })
                   : simulation.caption.says}
               </b>{' '}
-              <span class="quiet">{invitation}</span>
+              <span class="quiet">{chooseInvitation(simulation, isSimple)}</span>
             </>
           )}
         </p>
@@ -158,4 +155,10 @@ export function SimulationView({ shared, controls, onDiscard, isSimple = false, 
       </footer>
     </article>
   );
+}
+
+function chooseInvitation({ needsRequest }: Simulation, isSimple: boolean): string {
+  if (isSimple) return 'Click a server to crash or restart it. Drag one away to cut it off.';
+  if (needsRequest) return 'Paxos waits for a value. Click a node, and let a client ask.';
+  return 'Click a node. Pause to click a message.';
 }

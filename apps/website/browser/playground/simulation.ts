@@ -21,6 +21,7 @@ import type { InFlightMessage } from '../../../../lib/cluster/world.ts';
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
 import { firstMoment, nextMoment } from '../../../../lib/presentation/moment/moment.ts';
+import { fieldOf } from '../../../../lib/presentation/moment/step-summary.ts';
 import type { Caption } from '../../../../lib/presentation/narrator/caption.ts';
 import { nextCaption } from '../../../../lib/presentation/narrator/caption.ts';
 import { describeStepOutcome } from '../../../../lib/presentation/narrator/outcome.ts';
@@ -152,11 +153,12 @@ export class Simulation {
     this.caption = nextCaption(undefined, this.latestMoment.world, this.notice);
     const hasDisks = false;
     const { majorities = false } = detectMomentFeatures(this.recentMoments[0], hasDisks);
-    const { hasClient } = this;
+    // A Paxos node takes requests, but it has no log, and answers no client.
+    const servesClients = this.hasClient && this.states.some(({ log }) => log !== undefined);
     this.features = {
       majorities,
-      clients: hasClient,
-      logs: hasClient,
+      clients: servesClients,
+      logs: servesClients,
       timers: true,
       lastIndex: entriesShown,
     };
@@ -198,6 +200,13 @@ export class Simulation {
   /** The first chapters have no rule for a client's request. */
   get hasClient(): boolean {
     return this.setup.rules.some(({ on }) => on === 'ClientRequest');
+  }
+
+  /** True until a node of Paxos is asked for a value. Before that, timeouts do nothing. */
+  get needsRequest(): boolean {
+    return this.states.every((state) =>
+      ['wanted', 'chosen'].every((field) => fieldOf(state, field) === null),
+    );
   }
 
   /** True if the run has reached one of its limits. */
@@ -311,6 +320,10 @@ export class Simulation {
 
   private get latestMoment(): Moment {
     return this.recentMoments.at(-1) ?? this.recentMoments[0];
+  }
+
+  private get states(): NodeState[] {
+    return this.run.cluster.nodes.map((id) => this.run.stateOf(id));
   }
 
   /** The running nodes that believe that they lead. */

@@ -287,3 +287,25 @@ test('a run that is saved after a rewind opens at that step, and keeps its later
   t.deepEqual(opened.at(opened.lastStep).run.acts, simulation.run.acts);
   t.end();
 });
+
+test('Paxos needs a request until a node gets a write, and draws no client that waits', (t) => {
+  const paxos = chapters.find(({ name }) => name === '12-paxos');
+  const simulation = startSimulation({ chapter: paxos, size: 3, without: [] });
+  simulation.advance(500);
+  t.ok(simulation.needsRequest);
+
+  simulation.make('ask A y=1');
+  simulation.advance(500);
+
+  t.notOk(simulation.needsRequest);
+  t.equal(simulation.run.stateOf('A').chosen, 'y=1');
+  t.notOk(simulation.scene.features.clients);
+  t.end();
+});
+
+test('Raft needs no request from the reader, and draws its client', (t) => {
+  const { needsRequest, scene } = startSimulation();
+
+  t.deepEqual([needsRequest, scene.features.clients], [false, true]);
+  t.end();
+});
