@@ -99,9 +99,10 @@ export function createSectionSearch(
 ): (query: string) => SectionSearchResult[] {
   const indexes = buildIndexes(sections);
   const preparedSections = sections.map(prepareSection);
+  const titleStems = sections.map((section) => joinStems(titlesOf(section).title));
 
   return (input) => {
-    const query = input.slice(0, maxQueryLength);
+    const query = addSpacedSpellings(input.slice(0, maxQueryLength), titleStems);
     const matchesBySection = findMatches(indexes, query);
     const queryKeywords = extractKeywords(query);
 
@@ -114,6 +115,24 @@ export function createSectionSearch(
     ranked.sort((first, second) => second.rank - first.rank);
     return ranked.slice(0, maxResults).map(buildResult);
   };
+}
+
+/** "Split votes" gives " split vot ". The outer spaces let a substring match whole words. */
+function joinStems(text: string): string {
+  const stems = splitIntoWords(text).map((word) => stemWord(word.toLowerCase()));
+  return ` ${stems.join(' ')} `;
+}
+
+/**
+ * Words with hyphens are looked up as one name. If a title has the same words with spaces, they are
+ * added: "split-vote" names a run, but should also find the section "Split votes".
+ */
+function addSpacedSpellings(query: string, titleStems: readonly string[]): string {
+  return query.replace(/\p{L}+(-\p{L}+)+/gu, (name) => {
+    const spaced = name.replaceAll('-', ' ');
+    const stems = joinStems(spaced);
+    return titleStems.some((title) => title.includes(stems)) ? `${name} ${spaced}` : name;
+  });
 }
 
 const isInTitle = (match: Match) => match.line === undefined;

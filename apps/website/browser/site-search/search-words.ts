@@ -76,6 +76,8 @@ const phrases: readonly (readonly [RegExp, string])[] = [
   [/\b(comes?|coming|came) back\b/gi, 'rejoins'],
   [/\btim(e|es|ed|ing) out\b/gi, 'timeout'],
   [/\broll(s|ed|ing)? back\b/gi, 'rollback'],
+  [/\b(higher|greater|larger|bigger)(?= terms?\b)/gi, 'newer'],
+  [/\b(lower|smaller)(?= terms?\b)/gi, 'older'],
   [/\bnon-?leaders?\b/gi, 'follower'],
 ];
 

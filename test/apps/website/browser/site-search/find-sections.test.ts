@@ -207,6 +207,15 @@ longTest('the chapter on voting is the first result for "leader election"', (t) 
   t.end();
 });
 
+longTest("a run's name, another word for newer, and a figure each lead to their lesson", (t) => {
+  const addressesFor = (query) => searchSite(query).map(({ address }) => address);
+
+  t.equal(addressesFor('split-vote')[0], 'chapters/03-voting/index.html#split-votes');
+  t.ok(addressesFor('higher term').includes('chapters/02-terms/index.html#compare-terms'));
+  t.match(addressesFor('Figure 8')[0], /^chapters\/06-partitions\//);
+  t.end();
+});
+
 longTest('for three typical questions, the very first result is an answer', (t) => {
   const queries = [
     'why is commitIndex volatile',
