@@ -141,10 +141,10 @@ export const commits: readonly UnsafeMyth[] = [
         says: 'A leads term 1, but it is alone on its side. B and C can still talk, and they are a majority.',
       },
       {
-        step: 18,
+        step: 16,
         title: 'The majority elects B, and accepts a write',
-        stepsAgo: 2,
-        says: 'B leads term 2. It and C store x=2 at index 1. Real Raft would commit that write, too.',
+        stepsAgo: 0,
+        says: 'B leads term 2. It stores x=2 at index 1, and sends it to C. Once C has it, real Raft would commit that write, too.',
       },
       {
         step: 19,

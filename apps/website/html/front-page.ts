@@ -27,7 +27,7 @@ const covers = new Map<string, Cover>([
   ['11-membership', ['whole-new-cluster.step-6', -14, 484]],
   ['12-paxos', ['value-adopted.step-13', 68, 440]],
   ['13-database', ['sent-together.step-5', -6, 460]],
-  ['14-operations', ['slow-leader.step-10', -48, 490]],
+  ['14-operations', ['slow-leader.step-8', -48, 490]],
 ]);
 
 const pictureFileOf = (chapter: string, picture: string) => `traces/${chapter}/${picture}.svg`;

@@ -98,15 +98,14 @@ const leaderCrashes: Scenario = {
       'B has heard nothing for a whole election timeout, so it assumes that the leader is gone, and sends heartbeats of its own. In real Raft, it would need to win a vote first.',
     );
     run.deliver('AppendEntries', 'B', 'C');
+    run.turningPoint(
+      'C follows the new leader',
+      "B's heartbeat has reset C's timer. The one to A will be lost, but B doesn't need to know that A is down: the cluster goes on without it.",
+    );
     run.note(
       "B's heartbeat to A is lost. B doesn't know that A is down, and doesn't need to know.",
     );
     run.drop('AppendEntries', 'B', 'A');
-    run.turningPoint(
-      'C follows the new leader',
-      "B's heartbeat has reset C's timer. The one to A was lost, but B doesn't need to know that A is down: the cluster goes on without it.",
-      { stepsAgo: 1 },
-    );
   },
   outcome: {
     says: 'B leads and C follows it. A is down.',
@@ -154,15 +153,15 @@ const lostHeartbeat: Scenario = {
       ['It follows C', 'It stays leader', 'It starts an election'],
     );
     run.deliver('AppendEntries', 'C', 'A');
-    run.note(
-      "A's heartbeat timer is still running. A is no longer the leader, so it sends nothing.",
-    );
-    run.timeout('A', 'heartbeat');
     run.turningPoint(
       'A healthy leader has been replaced',
       'Here, a node follows the last leader that it heard from, so A and B now follow C. One lost message was enough.',
       { arrived: ['C>A', 'C>B'] },
     );
+    run.note(
+      "A's heartbeat timer is still running. A is no longer the leader, so it sends nothing.",
+    );
+    run.timeout('A', 'heartbeat');
   },
   outcome: {
     says: 'C leads, and A follows it, although A did nothing wrong.',
@@ -227,12 +226,12 @@ const twoLeaders: Scenario = {
     );
     run.note("But B's last heartbeat is still on its way. When it arrives, A follows B.");
     run.deliver('AppendEntries', 'B', 'A');
-    run.deliver('AppendEntries', 'B', 'C');
     run.turningPoint(
       'Now nobody leads',
       "B's heartbeat has made A give way, too. Each follows the other, and the cluster has no leader until somebody times out.",
       { arrived: ['B>A'] },
     );
+    run.deliver('AppendEntries', 'B', 'C');
   },
   outcome: {
     says: 'For a while, two nodes lead at once. Then each follows the other, and nobody leads.',

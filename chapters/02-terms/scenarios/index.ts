@@ -1,6 +1,7 @@
 // The recorded runs of chapter 2.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { leaderIsReplaced, oldLeaderReturns } from '../../01-roles/scenarios/index.ts';
 
 const newerTermWins: Scenario = {
@@ -40,10 +41,9 @@ const newerTermWins: Scenario = {
     run.deliver('AppendEntries', 'B', 'C');
     run.note('The rejections arrive last. By now, they tell A nothing new.');
     run.deliverAll();
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'A steps down and follows B',
       "B's heartbeat has told A about term 2. A node that sees a newer term adopts it and becomes a follower, even if it was the leader.",
-      { stepsAgo: 3 },
     );
   },
   outcome: {
@@ -98,13 +98,13 @@ const newerTermInReply: Scenario = {
       ['It becomes a follower', 'It goes on to lead term 2', 'It waits to hear from B'],
     );
     run.deliver('AppendEntriesReply', 'C', 'A');
-    run.note("A's heartbeat timer is still running. A no longer leads, so it sends nothing.");
-    run.timeout('A', 'heartbeat');
     run.turningPoint(
       'A steps down without hearing from B',
       "C's reply has told A about term 2, and that was enough. A is a follower now, and sends no more heartbeats.",
       { arrived: ['C>A'] },
     );
+    run.note("A's heartbeat timer is still running. A no longer leads, so it sends nothing.");
+    run.timeout('A', 'heartbeat');
   },
   outcome: {
     says: 'A has stepped down without a single message from B.',
@@ -203,11 +203,11 @@ const twoLeadersInOneTerm: Scenario = {
     run.mainPoint(
       'B leads term 1, too',
       "B timed out before A's heartbeat could tell it that term 1 was taken. So it picked the same number.",
-      { inFlight: ['A>C', 'B>A'] },
+      { inFlight: ['A>C', 'B>A', 'B>C'] },
     );
     run.note('Both heartbeats carry term 1. Neither is older, so nobody rejects them.');
     run.deliverAll();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'Each gives way to the other',
       "Neither leader's heartbeat was from an older term, so nobody rejected them, and each leader now follows the other. Term 1 has had two leaders, and now it has none.",
       { arrived: ['A>B', 'B>A'] },

@@ -2,6 +2,7 @@
 
 import { hasVotedFor, leaderOfTerm, no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { duplicateVote, lateVote, staleCandidate } from './stray-votes.ts';
 
 export const cleanElection: Scenario = {
@@ -58,10 +59,10 @@ export const cleanElection: Scenario = {
       'A started its election timer when it was a candidate. Now it leads, so it starts no election.',
     );
     run.timeout('A');
-    run.turningPoint(
+    stepsBack(run, 4).turningPoint(
       'B and C follow A',
       "C voted for A, too, but that no longer mattered. As long as A's heartbeats keep coming, nobody starts another election.",
-      { stepsAgo: 4, arrived: ['RequestVoteReply C>A', 'A>B', 'A>C'] },
+      { arrived: ['RequestVoteReply C>A', 'A>B', 'A>C'] },
     );
   },
   outcome: {
@@ -122,7 +123,7 @@ export const oneVoteATerm: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.deliver('AppendEntries', 'A', 'C');
     run.deliverAll();
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'B gives up and follows A',
       "A's heartbeat has told B that term 1 already has a leader. Two nodes ran, but only one could win.",
       { arrived: ['AppendEntries A>B'] },
@@ -166,12 +167,12 @@ export const oldLeader: Scenario = {
     run.beatUntilTimeout('B', 'A');
     run.timeout('B');
     run.roundTrip('RequestVote', 'B', 'C');
-    run.deliver('AppendEntries', 'B', 'C');
     run.mainPoint(
       'B is elected while A still leads',
       "B timed out and won term 2 with C's vote. A can't know that. Raft allows two leaders at once, as long as they lead different terms.",
       { arrived: ['C>B'] },
     );
+    run.deliver('AppendEntries', 'B', 'C');
     run.note('A and B both lead, but different terms. That is allowed: no term has two leaders.');
     run.heal();
     run.timeout('A', 'heartbeat');
@@ -184,13 +185,13 @@ export const oldLeader: Scenario = {
     );
     run.note('The reply tells A about term 2, and A steps down.');
     run.deliver('AppendEntriesReply', 'B', 'A');
-    run.deliver('AppendEntriesReply', 'C', 'A');
-    run.timeout('A', 'heartbeat');
     run.turningPoint(
       'A steps down',
       'A node that sees a newer term adopts it and becomes a follower. That leaves B as the only leader.',
       { arrived: ['B>A'] },
     );
+    run.deliver('AppendEntriesReply', 'C', 'A');
+    run.timeout('A', 'heartbeat');
   },
   outcome: {
     says: 'B leads term 2, and A has stepped down.',

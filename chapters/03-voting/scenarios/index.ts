@@ -2,6 +2,7 @@
 
 import { leaderOfTerm, noNode } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { cleanElection, oldLeader, oneVoteATerm } from './elections.ts';
 import { duplicateVote, lateVote } from './stray-votes.ts';
 
@@ -43,7 +44,7 @@ const splitVote: Scenario = {
     run.prologue(() => run.runFor(140));
     run.mainPoint(
       'The vote is split three ways',
-      'A and B ran as well, and each candidate voted for itself. D and E voted for whoever reached them first: A and C. It takes three votes to win, and all five are spent, so term 1 will never have a leader.',
+      "A and B ran as well, and each candidate voted for itself. D and E voted for whoever reached them first: A and C. Now B gets E's no. It takes three votes to win, and all five are spent, so term 1 will never have a leader.",
       { arrived: ['RequestVoteReply D>A', 'RequestVoteReply E>C'] },
     );
     run.note(
@@ -53,17 +54,17 @@ const splitVote: Scenario = {
       C: { role: 'leader' },
     });
     run.runFor(49);
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'C tries again first, and wins term 2',
-      "Each candidate had picked a new timeout at random, and C's ran out first. In a new term, everyone has a new vote, and this time C had no rival. Three votes were enough, so it ignores the rest.",
+      "Each candidate had picked a new timeout at random, and C's ran out first. In a new term, everyone has a new vote, and this time C had no rival. D's vote is the third, so C doesn't wait for the rest.",
       { arrived: ['E>C', 'D>C'] },
     );
     run.note('The others hear from C and follow it.');
     run.prologue(() => run.runFor(31));
     run.turningPoint(
       'The others follow C',
-      "C's heartbeats, like this one to E, keep them from starting another election. The split vote has cost some time, but done no other harm.",
-      { arrived: ['C>E'] },
+      "C's heartbeats, like this one to D, keep them from starting another election. The split vote has cost some time, but done no other harm.",
+      { arrived: ['C>D'] },
     );
   },
   whyNot: [

@@ -149,15 +149,15 @@ export const lateVote: Scenario = {
     run.turningPoint(
       'B gives its vote in term 2 to C',
       'C heard from nobody and timed out twice, which took it to term 2. Its request arrived first, so B refuses A.',
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['A>B'] },
     );
     run.deliver('RequestVoteReply', 'B', 'C');
-    run.deliver('RequestVoteReply', 'B', 'A');
     run.turningPoint(
       'C wins term 2',
       "C has its own vote and B's. If A had counted B's vote from term 1, both would now lead term 2.",
       { arrived: ['B>C'] },
     );
+    run.deliver('RequestVoteReply', 'B', 'A');
   },
   whyNot: [
     { B: 'B is not a candidate.', C: 'Nobody has voted for C.' },

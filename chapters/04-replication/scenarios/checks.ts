@@ -2,6 +2,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 import { elect, electAndSettle } from './elect.ts';
@@ -135,7 +136,7 @@ export const countingCopies: Scenario = {
     run.note("A's next heartbeat has its commitIndex, and the entries that each follower lacks.");
     run.timeout('A', 'heartbeat');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 4).turningPoint(
       'The next heartbeat spreads the news',
       'It says that three entries are committed. Unlike in the paper, a heartbeat here also carries entries, so C and E get what they lack. Every node applies the same commands in the same order.',
       { arrived: ['A>B', 'A>C', 'A>D', 'A>E'] },

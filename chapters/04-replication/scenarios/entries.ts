@@ -2,6 +2,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { replication } from '../replication.ts';
 import { elect, electAndSettle, ledByA } from './elect.ts';
@@ -48,7 +49,7 @@ export const oneEntry: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'All three nodes have applied x=1',
       "C has stored the entry, too. Then A's next heartbeat told B and C that it is committed, so they carried out the command.",
       { arrived: ['A>B', 'A>C'] },
@@ -96,12 +97,11 @@ export const overtaken: Scenario = {
     );
     run.note('The second message arrives first.');
     run.deliver('AppendEntries', 'A', 'B', 2);
-    run.deliver('AppendEntriesReply', 'B', 'A');
     run.mainPoint(
       'The newer message arrives first',
-      'It has both entries, so B stores them in the right order, and A commits them. Two stale messages with only x=1 are still on their way.',
-      { stepsAgo: 1 },
+      'It has both entries, so B stores them in the right order, and A can commit them. Two stale messages with only x=1 are still on their way.',
     );
+    run.deliver('AppendEntriesReply', 'B', 'A');
     run.ask(
       'The older message, with only x=1, reaches B. What does B do with y=2?',
       'B keeps y=2. The message contains only x=1, and says nothing about later entries.',
@@ -228,7 +228,7 @@ export const pastNine: Scenario = {
       'As far as A knows, the nodes are now at 10, 10, and 0, so a quorum has all ten.',
     );
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'C catches up',
       'The slow messages have reached C, and all three logs are the same. A had committed both entries without waiting for C.',
       { arrived: ['A>C'] },
@@ -294,7 +294,7 @@ export const farBehind: Scenario = {
     );
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'C has caught up',
       'C has applied the same four commands as A and B, in the same order, so it has the same data.',
       { arrived: ['A>C'] },

@@ -112,13 +112,12 @@ export const lostBeforeCommit: Scenario = {
     );
     run.note('B becomes leader.', { B: { role: 'leader' } });
     elect(run, 'B', 'C');
-    run.note("B has never heard of x. That's fine, because x=1 was never committed.");
-    run.deliver('AppendEntries', 'B', 'C');
     run.turningPoint(
       'B is elected without x=1',
       "B timed out and won term 2 with C's vote. Neither has ever heard of x=1.",
-      { stepsAgo: 1 },
     );
+    run.note("B has never heard of x. That's fine, because x=1 was never committed.");
+    run.deliver('AppendEntries', 'B', 'C');
     run.request('B', 'y=2');
     run.roundTrip('AppendEntries', 'B', 'C');
     run.deliver('AppendEntriesReply', 'C', 'B');

@@ -48,11 +48,11 @@ export const cutOffLeader: Scenario = {
     run.timeout('A', 'heartbeat');
     run.note('A accepts another command that it cannot commit.');
     run.request('A', 'x=2');
-    run.timeout('A', 'heartbeat');
     run.mainPoint(
       "A keeps taking commands it can't commit",
       'Nothing makes this leader step down when nobody replies. No wrong answer is given, but its clients wait in vain, while B could serve them.',
     );
+    run.timeout('A', 'heartbeat');
   },
   outcome: {
     says: 'A still leads term 1, and its clients are still waiting.',

@@ -3,6 +3,7 @@
 
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
@@ -85,10 +86,10 @@ function takeCommand(run: Run): void {
   );
   run.request('L', 'h=11');
   run.settle();
-  run.turningPoint(
+  stepsBack(run, 6).turningPoint(
     'All seven logs are the same',
-    "L's first new entry conflicted with the extra entries of C and D, so they truncated their logs. L's own log has only grown: a leader never changes its entries.",
-    { stepsAgo: 6, arrived: ['L>C', 'L>D'] },
+    "F is the last to store L's first new entry. That entry conflicted with the extra entries of C and D, so they truncated their logs. L's own log has only grown: a leader never changes its entries.",
+    { arrived: ['L>C', 'L>D', 'L>F'] },
   );
 }
 

@@ -3,6 +3,7 @@
 import { yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
@@ -107,10 +108,10 @@ export const figure8: Scenario = {
     );
     run.note('Next, E repairs the logs of C and D.');
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'No log has x=2 anymore',
       "C has replaced its copy, too, and D has stored x=3. All five logs agree, but A's data still says that x is 2.",
-      { stepsAgo: 3, arrived: ['E>C', 'E>D'] },
+      { stepsAgo: 1, arrived: ['E>C', 'E>D'] },
     );
   },
   outcome: {

@@ -2,6 +2,7 @@
 
 import type { Entry } from '../../../lib/node/log.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../04-replication/scenarios/elect.ts';
 import { conflictBackoff } from '../conflict-backoff.ts';
@@ -56,10 +57,9 @@ export const missingRepaired: Scenario = {
       "The rejection shows that A guessed too high. It lowers B's nextIndex to 1, and tries again at once.",
     );
     run.roundTrip('AppendEntries', 'A', 'B');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'B has caught up',
       "Before index 1, there is nothing that could differ, so B has stored the entry and confirmed it. Its log is now the same as A's.",
-      { stepsAgo: 1 },
     );
   },
   outcome: {
@@ -283,10 +283,9 @@ export const lateRefusal: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.note('The last two replies tell A nothing new.');
     run.prologue(() => run.settle('A', 'B'));
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'The other late messages do no harm',
       "A's RequestVote from step 1 reaches B only now, and B grants a vote that A no longer needs. Then the second copy of A's log arrives. B has those entries already, so it keeps them.",
-      { stepsAgo: 2 },
     );
   },
   outcome: {

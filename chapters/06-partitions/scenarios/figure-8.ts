@@ -3,6 +3,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import {
   afterTerm3,
@@ -82,10 +83,10 @@ export const figure8NotCommitted: Scenario = {
     run.settle('B', 'E');
     run.note('Next, E repairs the logs of C and D.');
     run.prologue(() => run.settle());
-    run.mainPoint(
+    stepsBack(run, 3).mainPoint(
       'E overwrites x=2 on B and C',
       "The leader's log wins, even against an entry that a majority had. No harm is done, because A waited: no node has applied x=2.",
-      { stepsAgo: 3, arrived: ['E>B', 'E>C'] },
+      { arrived: ['E>B', 'E>C'] },
     );
   },
   whyNot: [{ '3': 'Only A has the no-op at index 3.' }],

@@ -2,6 +2,7 @@
 
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { ledByA } from './lead.ts';
 
 function twoClients(run: Run): void {
@@ -116,10 +117,10 @@ export const healed: Scenario = {
     run.deliver('AppendEntries', 'E', 'B');
     run.note("E's heartbeats reach C and D, too, and everyone replies.");
     run.prologue(() => run.settle());
-    run.mainPoint(
+    stepsBack(run, 6).mainPoint(
       "A and B replace their entries with E's",
       "The leader's log wins, so x=old and y=old are gone. That breaks no promise: they were never committed, and no client was told that they were done.",
-      { stepsAgo: 6, arrived: ['E>A', 'E>B'] },
+      { arrived: ['E>A', 'E>B'] },
     );
   },
   outcome: {

@@ -2,6 +2,7 @@
 
 import { hasVotedFor, no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { askPreVotes } from './with-pre-votes.ts';
 
 const x1 = { term: 1, command: 'x=1' };
@@ -45,10 +46,10 @@ export const cleanPreVote: Scenario = {
     run.roundTrip('RequestVote', 'A', 'B');
     run.note("A's question only now reaches C, which says yes as well.");
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 8).turningPoint(
       'A leads term 1',
-      "B's real vote gave A a quorum, so A didn't need C's, which came later. Both now follow A.",
-      { stepsAgo: 8, arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
+      "B's real vote gives A a quorum, so A doesn't have to wait for C's.",
+      { arrived: ['RequestVoteReply B>A'] },
     );
   },
   whyNot: [{ 'Its term': 'A has only mentioned term 1. Nobody has started it.' }],

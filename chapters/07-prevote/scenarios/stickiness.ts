@@ -206,11 +206,11 @@ export const unstalled: Scenario = {
       ['It steps down', 'It keeps leading', 'It starts term 2'],
     );
     run.timeout('A');
-    run.timeout('B', 'contact');
     run.turningPoint(
       'A steps down',
-      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. A's heartbeats have stopped, so B's contact timer has run out: B no longer hears from a leader.",
+      "A leader gives up if no quorum has replied for a whole election timeout. This is called CheckQuorum. Without A's heartbeats, B's contact timer will run out, and B will be free to vote.",
     );
+    run.timeout('B', 'contact');
     run.note('B asks C.');
     run.timeout('B');
     run.note('C hears from no leader either, so it would vote for B.');

@@ -3,6 +3,7 @@
 import { fieldOf, no } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 import { persistence } from '../persistence.ts';
@@ -198,10 +199,9 @@ export const betweenTwoWrites: Scenario = {
     run.deliver('AppendEntries', 'A', 'C');
     run.note('B stores it, too.');
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 5).turningPoint(
       "C gets A's entry on the second try",
-      'A leader keeps sending an entry until the follower acknowledges it. This time, C writes it and replies, and so does B. All three logs are the same.',
-      { stepsAgo: 5 },
+      'A leader keeps sending an entry until the follower acknowledges it. This time, C writes it and replies.',
     );
   },
   outcome: {

@@ -1,6 +1,7 @@
 // Runs of chapter 8 about a cluster that restarts, and about a client that does not know what happened to its command.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { ledByA } from '../../07-prevote/scenarios/lead.ts';
 import { persistence } from '../persistence.ts';
@@ -64,17 +65,17 @@ export const wholeCluster: Scenario = {
       elect(run, 'B', 'C');
       run.settle();
     });
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'B is elected and commits the log again',
-      'B has every entry, so it wins. It commits an empty entry of its own term, a no-op, and with it everything before it. C gets the entry that it was missing.',
-      { stepsAgo: 3, arrived: ['RequestVoteReply C>B', 'B>C'] },
+      'B has every entry, so it wins. It commits an empty entry of its own term, a no-op, and with it everything before it. Next, C will get the entry that it is missing.',
+      { arrived: ['RequestVoteReply C>B', 'A>B'] },
     );
     run.timeout('B', 'heartbeat');
     run.note("With B's heartbeat, A learns what is committed, too, and applies it again.", {
       A: { machine: { x: '1', y: '2' } },
     });
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'Every state machine is rebuilt',
       "B's next heartbeat tells A what is committed, too. Every node has applied x=1 and y=2 from its log, so the power failure has lost nothing.",
       { arrived: ['B>A'] },

@@ -2,6 +2,7 @@
 
 import { fieldOf, hasVotedFor, no, yes } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { bothAskB, votesTwice } from '../../07-prevote/scenarios/stickiness.ts';
 import { elect, lead, loseContact } from './lead.ts';
 
@@ -138,12 +139,12 @@ export const ownVote: Scenario = {
     run.deliver('RequestVote', 'C', 'B');
     run.note('B has voted for C, and that is enough.');
     run.deliver('RequestVoteReply', 'B', 'C');
-    run.deliver('AppendEntries', 'C', 'A');
     run.turningPoint(
       "C wins with B's vote",
-      "C's own vote and B's are two of three, so C does not need A's. A follows the new leader, although it did not vote for it.",
-      { stepsAgo: 1, arrived: ['B>C', 'C>A'] },
+      "C's own vote and B's are two of three, so C does not need A's. A will follow the new leader, although it did not vote for it.",
+      { arrived: ['B>C'] },
     );
+    run.deliver('AppendEntries', 'C', 'A');
   },
   outcome: {
     says: 'C leads term 1 with two votes.',
@@ -203,10 +204,10 @@ export const leaderRestarts: Scenario = {
       run.timeout('A', 'heartbeat');
       run.settle();
     });
-    run.turningPoint(
+    stepsBack(run, 6).turningPoint(
       'A wins a new election and commits x=1',
       'Without heartbeats, the others are ready to vote again, and they elect A for term 2. A commits an empty entry of that term, a no-op, and with it everything before it.',
-      { stepsAgo: 6, arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
+      { arrived: ['RequestVoteReply B>A', 'RequestVoteReply C>A'] },
     );
   },
   outcome: {

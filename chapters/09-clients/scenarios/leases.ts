@@ -3,6 +3,7 @@
 import { no } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { clients } from '../clients.ts';
@@ -67,12 +68,12 @@ export const readByLease: Scenario = {
   script(run) {
     leadAndSet(run);
     renewLease(run);
-    run.deliver('AppendEntries', 'A', 'C');
     run.turningPoint(
       'A heartbeat earns A a lease',
       'A follower that hears from its leader helps elect nobody else for 150 ms. B has replied, and A and B are a quorum, so no other node can win for now. A counts on that for 100 ms: its lease.',
-      { stepsAgo: 1, arrived: ['A>B', 'B>A'] },
+      { arrived: ['A>B', 'B>A'] },
     );
+    run.deliver('AppendEntries', 'A', 'C');
     run.ask(
       'Ann asks for x and allows a read by lease. Which nodes does A ask first?',
       'A asks nobody. B has promised not to vote for anyone else for 150 ms, and that time is not over.',
@@ -98,7 +99,7 @@ export const readByLease: Scenario = {
     electB(run);
     run.prologue(() => run.timeout('A', 'heartbeat'));
     setByBen(run);
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'B is elected, and Ben sets x to 2',
       'After 150 ms without a heartbeat, B and C were free to vote. A knows nothing of this. It still thinks that it leads, and that x is 1.',
     );
@@ -209,7 +210,7 @@ export const noLeaseYet: Scenario = {
       'The lease proves that B leads, but not that its state machine is up to date. B does not know yet that x=1 is committed, and has not applied it. So it puts the read, x?, in its log, behind x=1.',
     );
     run.settle('B', 'C');
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'The read is committed, and Ann gets 1',
       'C has stored the entries, so B commits them and applies them in order. Now that B has committed an entry of its own term, it can use its lease for later reads.',
     );
@@ -261,7 +262,7 @@ export const slowClock: Scenario = {
       "They have waited the full 150 ms, so they have kept their promise. On A's clock, much less time has passed.",
     );
     setByBen(run);
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'Ben sets x to 2',
       'B and C are a quorum, so B commits the write and tells Ben that it is done. A hears nothing of it.',
     );

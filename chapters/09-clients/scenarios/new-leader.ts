@@ -3,6 +3,7 @@
 import { no } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { readByAnn, setByAnn, setByBen } from './requests.ts';
 
@@ -117,7 +118,7 @@ export const firstCommit: Scenario = {
       B: { commitIndex: 4 },
     });
     run.settle('B', 'C');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'The read is committed, and Ann gets 1',
       'C has stored all the entries, so B commits them and applies them in order: x=1 comes before the read. Now B knows of everything that was ever committed.',
     );

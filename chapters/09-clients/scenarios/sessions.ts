@@ -2,6 +2,7 @@
 
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 
 /** Ann's command. She sends it with the same number until she gets an answer. */
@@ -106,10 +107,10 @@ export const twiceInTheLog: Scenario = {
     lead(run, 'A', 'B');
     run.note('Ann wants to append "a" to x.');
     storedAndNotAnswered(run, append);
-    run.turningPoint(
+    stepsBack(run, 4).turningPoint(
       "A crashes before it commits Ann's command",
-      'Ann has asked A to append "a" to x, and has called this her command 1. B has stored the entry, but A never found out. Ann gets no answer.',
-      { arrived: ['A>B'], lost: ['B>A'] },
+      'Ann has asked A to append "a" to x, and has called this her command 1. B has stored the entry, but its reply comes too late, so A never finds out. Ann gets no answer.',
+      { arrived: ['A>B'], inFlight: ['B>A'] },
     );
     run.note(
       'A has crashed, and B becomes leader. It has not committed anything in its term yet.',
@@ -147,7 +148,7 @@ export const twiceInTheLog: Scenario = {
     );
     run.deliver('AppendEntriesReply', 'C', 'B');
     run.prologue(() => run.settle('B', 'C'));
-    run.mainPoint(
+    stepsBack(run, 1).mainPoint(
       'B commits both copies and executes one',
       'When B applies the first copy, it notes that Ann\'s command 1 is done, and saves the result. At the second copy, it sees the same number and changes nothing. So x is "a".',
     );
@@ -262,7 +263,7 @@ export const sameAnswer: Scenario = {
       },
     });
     run.settle();
-    run.mainPoint(
+    stepsBack(run, 1).mainPoint(
       'Ben sends the same command and gets a no',
       'Ben is another client, so this is no retry. His command gets its own entry and is executed. By now, x is 2, so the comparison fails.',
       { arrived: [] },

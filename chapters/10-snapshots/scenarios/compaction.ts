@@ -1,6 +1,7 @@
 // Runs of chapter 10 about what each node does on its own: take a snapshot, discard entries, and restart from the snapshot.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect, lead, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { setSixTimes } from '../../09-clients/scenarios/broken.ts';
 import { storedByAll } from './lead.ts';
@@ -127,10 +128,9 @@ export const emptyLog: Scenario = {
       "C has rejected B's first entry, because it lacks index 4. B no longer has that entry to send, so it sends the snapshot that covers it.",
     );
     run.settle('B', 'C');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C has caught up',
-      'C has installed the snapshot and stored the entry after it, so B commits that entry.',
-      { stepsAgo: 1 },
+      'C has installed the snapshot and stored the entry after it, so B can commit that entry.',
     );
   },
   outcome: {
@@ -253,10 +253,9 @@ export const retryAfterSnapshot: Scenario = {
     });
     run.note('B becomes leader.', { B: { role: 'leader' } });
     lead(run, 'B', 'C');
-    run.turningPoint(
+    stepsBack(run, 6).turningPoint(
       'The nodes restart and elect B',
       'Each node has loaded its snapshot, in which x is "a".',
-      { stepsAgo: 6 },
     );
     run.ask(
       'Ann sends command 1 again, this time to B. No node has its entry anymore. What does B do?',

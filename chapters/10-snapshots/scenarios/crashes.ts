@@ -1,6 +1,7 @@
 // Runs of chapter 10 in which a node crashes while it takes or receives a snapshot.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { lead } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, storedByAll, threeKeys } from './lead.ts';
 
@@ -60,10 +61,9 @@ export const crashBeforeSnapshot: Scenario = {
     run.prologue(() => run.dropAll());
     run.timeout('A', 'heartbeat');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 7).turningPoint(
       'B restarts from the snapshot',
-      'B loads its state machine from disk and follows A again. C has taken its snapshot, too.',
-      { stepsAgo: 7 },
+      "This time, the snapshot is on B's disk, so B loads its state machine from there.",
     );
   },
   outcome: {
@@ -117,8 +117,8 @@ export const logGoneFirst: Scenario = {
     run.settle();
     run.turningPoint(
       'B stays empty, and nobody notices',
-      "B's log still claims to reach index 4, so A sees no reason to send anything again. On A and C, x is 2 and y is 3. B has lost four committed entries.",
-      { stepsAgo: 3 },
+      "B's log still claims to reach index 4, so its reply says ok, just as C's does. A sees no reason to send anything again. On A and C, x is 2 and y is 3. B has lost four committed entries.",
+      { stepsAgo: 3, arrived: ['B>A', 'C>A'] },
     );
   },
   outcome: {
@@ -149,7 +149,7 @@ export const receiverRestarts: Scenario = {
     run.turningPoint(
       'C is one chunk short of a snapshot',
       'C needs entries that A has discarded, so A sends it a snapshot, in two chunks. C has the first, and the second is on its way.',
-      { arrived: ['A>C'] },
+      { arrived: ['A>C', 'C>A'] },
     );
     run.note('C crashes while the second chunk is in flight.');
     run.crash('C');
@@ -171,7 +171,7 @@ export const receiverRestarts: Scenario = {
       'The crash erased the first chunk, and the last one alone would give C a state with keys missing. So C has replied that it has nothing yet. A goes by that, not by what it has already sent.',
     );
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C installs the whole snapshot',
       'This time, both chunks arrive, and C writes the complete snapshot to disk. The crash has only cost time.',
       { arrived: ['A>C'] },

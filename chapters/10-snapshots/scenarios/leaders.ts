@@ -2,6 +2,7 @@
 
 import { no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect, loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, threeKeys, twoKeys } from './lead.ts';
 
@@ -59,10 +60,9 @@ export const formerLeader: Scenario = {
     );
     run.note("B sends its own snapshot from the beginning, and C throws away A's first chunk.");
     run.settle('B', 'C');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C has caught up with B',
-      "C has thrown away A's chunk, installed B's snapshot, and stored the entry after it. With that, B commits the first entry of its term.",
-      { stepsAgo: 1 },
+      "C has thrown away A's chunk, installed B's snapshot, and stored the entry after it. With that, B can commit the first entry of its term.",
     );
   },
   outcome: {

@@ -1,6 +1,7 @@
 // Runs of chapter 10 in which a snapshot and a log cover some of the same entries.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect, lead } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, entries, storedByAll, twoKeys } from './lead.ts';
 
@@ -193,10 +194,9 @@ export const beginsBefore: Scenario = {
       run.request('A', 'y=6');
       run.settle('A', 'B');
     });
-    run.mainPoint(
+    stepsBack(run, 2).mainPoint(
       'A sends entries that C has already discarded',
-      "A has committed a seventh entry with B, and sends C everything after index 4. A follower normally checks that it has the same entry at that index. But C's entry 4 is now part of its snapshot.",
-      { stepsAgo: 2 },
+      "A has appended a seventh entry, and sends C everything after index 4. A follower normally checks that it has the same entry at that index. But C's entry 4 is now part of its snapshot.",
     );
     run.ask(
       "A's entries after index 4 reach C. What does C reply?",
@@ -215,10 +215,10 @@ export const beginsBefore: Scenario = {
     run.note('A continues after index 6.');
     run.deliver('AppendEntriesReply', 'C', 'A');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       "A continues after C's snapshot",
       'A sends the entry at index 7, and C appends it. The two snapshots end at different places, but both nodes have applied the same entries.',
-      { stepsAgo: 2, arrived: ['A>C'] },
+      { stepsAgo: 1, arrived: ['A>C'] },
     );
   },
   outcome: {

@@ -1,6 +1,7 @@
 // Runs of chapter 10 in which a leader sends a snapshot, and no message is lost.
 
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, threeKeys, twoKeys } from './lead.ts';
 
@@ -57,7 +58,7 @@ export const snapshotInstead: Scenario = {
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.deliver('AppendEntries', 'A', 'C');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C is back to ordinary entries',
       'A still has everything after the snapshot, so it sends x=4 the usual way. C has caught up without ever seeing the first four entries.',
       { arrived: ['A>C'] },
@@ -133,7 +134,7 @@ export const atTheEdge: Scenario = {
       run.timeout('A', 'heartbeat');
       run.settle();
     });
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'All three have the same state',
       'A has committed y=5, and its next heartbeat has told the others. It makes no difference whether a node took its snapshot itself or got it from the leader.',
       { arrived: ['A>B', 'A>C'] },
@@ -205,10 +206,9 @@ export const compactionWaits: Scenario = {
       run.roundTrip('AppendEntries', 'A', 'B');
       run.deliver('AppendEntries', 'A', 'B');
     });
-    run.turningPoint(
+    stepsBack(run, 4).turningPoint(
       'New entries pile up during a transfer',
       'C is far behind, so A is sending it a snapshot in two chunks, and the second is slow. Meanwhile, A has taken four more commands. Here, a node normally takes a snapshot every four entries.',
-      { stepsAgo: 4 },
     );
     run.ask(
       "A's snapshot ends at index 4. B's reply lets A apply everything up to index 8. Where does A's newest snapshot end afterward?",
@@ -221,13 +221,12 @@ export const compactionWaits: Scenario = {
       'The four new entries are committed, but A keeps them, because C will need them next. If A discarded them, C would need another snapshot right after this one, and might never catch up.',
     );
     run.deliver('InstallSnapshot', 'A', 'C');
-    run.note('C has installed the snapshot, and A still has the entries after it.');
-    run.deliver('InstallSnapshotReply', 'C', 'A');
     run.turningPoint(
       'C installs the snapshot and goes on with entries',
       'The last chunk has arrived. A still has everything after index 4, so it can send ordinary entries from here on.',
-      { stepsAgo: 1 },
     );
+    run.note('C has installed the snapshot, and A still has the entries after it.');
+    run.deliver('InstallSnapshotReply', 'C', 'A');
     run.note('C has everything, so A compacts its log.', { A: { matchIndex: { B: 8, C: 8 } } });
     run.settle();
     run.turningPoint(

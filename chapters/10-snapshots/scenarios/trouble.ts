@@ -2,6 +2,7 @@
 
 import { no, yes } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { beatAmongTwo, compactWithout, storedByAll, threeKeys } from './lead.ts';
 
@@ -72,10 +73,9 @@ export const chunksTwice: Scenario = {
     run.deliver('InstallSnapshotReply', 'C', 'A');
     run.note('The copy of the first reply changes nothing, either.');
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'Late replies do not set A back',
       'A already knows that C has x=4, at index 5. A leader never lowers its count of what a follower stores, so two late replies about the snapshot change nothing.',
-      { stepsAgo: 2 },
     );
   },
   outcome: {
@@ -150,7 +150,7 @@ export const newerMeanwhile: Scenario = {
       'C has installed the old one, and has everything up to index 4. A has discarded the entries after that as well, so it starts to send the snapshot up to index 8.',
     );
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C has caught up with two snapshots',
       'Both chunks of the newer snapshot have arrived, and it replaces the older one. Each snapshot that C installed was complete.',
       { arrived: ['A>C'] },
@@ -213,10 +213,9 @@ export const mixedChunks: Scenario = {
       run.timeout('A', 'heartbeat');
       run.settle('A', 'B');
     });
-    run.turningPoint(
+    stepsBack(run, 2).turningPoint(
       'A starts to send a newer snapshot',
       'C has missed four more entries, and A has already replaced them with a snapshot up to index 8. Now chunks of two different snapshots are on their way to C.',
-      { stepsAgo: 2 },
     );
     run.note('The first chunk of the new snapshot overtakes the last chunk of the old one.');
     run.deliver('InstallSnapshot', 'A', 'C', 2);
@@ -240,7 +239,7 @@ export const mixedChunks: Scenario = {
     );
     run.prologue(() => run.deliver('RequestVoteReply', 'C', 'A'));
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'C installs the newer snapshot',
       "A has sent the right last chunk. Everything in C's state machine comes from one snapshot, so it is the same as A's.",
       { arrived: ['A>C'] },

@@ -4,6 +4,7 @@ import { yes } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import { Log } from '../../../lib/node/log.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { commandOf, foundedBy } from '../state.ts';
 import { ledByA } from './lead.ts';
@@ -197,7 +198,7 @@ export const wholeNewCluster: Scenario = {
     run.deliver('AppendEntries', 'A', 'B');
     run.mainPoint(
       'The new voters are not enough',
-      "D and E are a majority of the new voters. But the joint configuration also needs a majority of the old ones, so A has to wait for B's reply.",
+      'D and E are a majority of the new voters. But the joint configuration also needs a majority of the old ones, so A has to wait for B, which is only now storing it.',
       { stepsAgo: 1, arrived: ['D>A', 'E>A'] },
     );
     run.note(
@@ -318,10 +319,10 @@ export const newLeaderWaits: Scenario = {
     );
     run.note('The others store the new configuration, so it is committed.');
     run.prologue(() => run.settle('B', 'C', 'D', 'E'));
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       "C finishes A's change",
-      'The other nodes that are up have stored the new configuration, so it is committed. From now on, any three of the five are a quorum.',
-      { arrived: ['B>C', 'D>C', 'E>C'] },
+      'B and D have stored the new configuration, too, so it is committed. From now on, any three of the five are a quorum.',
+      { arrived: ['B>C', 'D>C'] },
     );
   },
   outcome: {

@@ -251,7 +251,7 @@ export const undisturbed: Scenario = {
     run.turningPoint(
       'Nobody supports D, and A keeps leading',
       'C and A refuse as well, so D never starts a new term. It will keep asking until somebody turns it off, but that does no harm.',
-      { arrived: ['C>D'], lost: ['A>D'] },
+      { arrived: ['C>D', 'D>A'], lost: ['A>D'] },
     );
   },
   outcome: {

@@ -2,6 +2,7 @@
 
 import { fieldOf } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { ledByA } from './lead.ts';
 
 export const doesNotCountYet: Scenario = {
@@ -53,10 +54,9 @@ export const doesNotCountYet: Scenario = {
     );
     run.note('D stores the new configuration. Now an entry must be on three of four nodes.');
     run.roundTrip('AppendEntries', 'A', 'D');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'D learns that it is a voter',
       'D has stored the configuration that adds it. With four voters, an entry needs three copies, so x=4 still waits for B or C.',
-      { stepsAgo: 1 },
     );
   },
   outcome: {

@@ -2,6 +2,7 @@
 
 import { no, yes } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { foundedBy } from '../state.ts';
 import { beat, catchUp, ledByA } from './lead.ts';
 
@@ -146,10 +147,10 @@ export const beginsAlone: Scenario = {
       run.timeout('A', 'heartbeat');
       run.settle();
     });
-    run.turningPoint(
+    stepsBack(run, 6).turningPoint(
       'The cluster has three voters',
-      'The change is committed, and for the first time the cluster can afford to lose any one node. To save space, all three have replaced their entries with a snapshot of the result.',
-      { stepsAgo: 6, arrived: [] },
+      'The change is committed, and for the first time the cluster can afford to lose any one node. To save space, A has replaced its entries with a snapshot of the result.',
+      { arrived: [] },
     );
   },
   outcome: {
@@ -318,10 +319,10 @@ export const oneAfterTheOther: Scenario = {
       { stepsAgo: 4 },
     );
     run.settle('A', 'B', 'D');
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'The voters are A, B, and D',
       'Both changes are committed, one after the other. C was never told of its removal, and still goes by the old list.',
-      { arrived: ['B>A', 'D>A'] },
+      { arrived: ['B>A'] },
     );
   },
   outcome: {

@@ -67,7 +67,7 @@ const cleanRound: Scenario = {
     run.timeout('B');
     run.turningPoint(
       'A second value comes too late',
-      'Every node knows that x=1 is chosen. B has since been asked for x=2, but it sends nothing, and no node accepts x=2: this Paxos agrees on only one value.',
+      'Every node knows that x=1 is chosen. B has since been asked for x=2, but it sends nothing when it times out, and no node accepts x=2: this Paxos agrees on only one value.',
       { stepsAgo: 1 },
     );
   },
@@ -135,7 +135,7 @@ const valueAdopted: Scenario = {
     run.turningPoint(
       'x=1 stays the chosen value',
       "B and C have accepted x=1 in term 3, and now both know that it is chosen. C has finished A's work. In a log, it would try x=2 for the next entry.",
-      { stepsAgo: 1 },
+      { stepsAgo: 1, arrived: ['B>C', 'C>B'] },
     );
   },
   outcome: {

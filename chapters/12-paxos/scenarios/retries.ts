@@ -2,6 +2,7 @@
 
 import { no, yes } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { nodes, start } from './start.ts';
 
 export const duel: Scenario = {
@@ -127,10 +128,9 @@ export const lateReplies: Scenario = {
     );
     run.note('All other messages arrive, and x=1 is chosen in term 6.');
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 6).turningPoint(
       'x=1 is chosen in term 6',
-      "The remaining messages arrive, and all five nodes accept A's proposal of term 6. Once A has counted three, it tells everybody.",
-      { stepsAgo: 6, arrived: ['A>B', 'A>C', 'A>D', 'A>E'] },
+      'The remaining messages arrive, and A counts three nodes that have accepted its proposal of term 6. Then it tells everybody.',
     );
   },
   outcome: {

@@ -2,6 +2,7 @@
 
 import { no } from '../../../lib/cluster/questions.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { startAfter } from '../../../lib/chapter/start.ts';
 import { elect } from '../../08-persistence/scenarios/lead.ts';
 import { database } from '../database.ts';
@@ -112,7 +113,7 @@ const sentBeforeWritten: Scenario = {
       run.settle('B', 'C');
       run.dropAll();
     });
-    run.turningPoint(
+    stepsBack(run, 3).turningPoint(
       'B is elected, and commits x=1',
       "B times out, and wins with C's vote. Like every new leader, it appends a no-op. Committing that also commits x=1, which comes before it in the log.",
       { arrived: ['RequestVoteReply C>B'], lost: [] },
@@ -120,7 +121,7 @@ const sentBeforeWritten: Scenario = {
     run.timeout('B', 'heartbeat');
     run.note('A gets its own entry back.', { A: { machine: { x: '1' } } });
     run.settle();
-    run.turningPoint(
+    stepsBack(run, 1).turningPoint(
       'A gets its own entry back',
       'A follows B now, and catches up like any other follower. All three nodes have x=1, although its client never got an answer.',
       { arrived: ['B>A'] },

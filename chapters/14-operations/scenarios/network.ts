@@ -4,6 +4,7 @@ import { votersHonorLeases } from '../../../lib/checks/properties/client.ts';
 import { fieldOf, noNode } from '../../../lib/cluster/questions.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
+import { stepsBack } from '../../../lib/chapter/steps-back.ts';
 import { loseContact } from '../../08-persistence/scenarios/lead.ts';
 import { ledByA } from '../../11-membership/scenarios/lead.ts';
 
@@ -48,10 +49,9 @@ const slowLeader: Scenario = {
     );
     run.note("B is elected for term 2 with C's vote.", { B: { role: 'leader' } });
     run.prologue(() => run.settle('B', 'C'));
-    run.mainPoint(
+    stepsBack(run, 2).mainPoint(
       'B leads term 2 while A is still writing',
       'C votes for B, and two of three are a majority. A has handled no message since its write began, so it still believes that it leads.',
-      { stepsAgo: 2 },
     );
     run.note(
       "A's write is done at last, and x=1 goes out. C rejects it, because it is from term 1.",
@@ -67,10 +67,9 @@ const slowLeader: Scenario = {
     run.note("B's entry replaces x=1, which was never committed.");
     run.deliver('AppendEntries', 'B', 'A');
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 7).turningPoint(
       "B's entry replaces x=1",
       'Only A had x=1, so it was never committed, and the client has to try again. One slow write has cost the cluster its leader, although no node crashed and no message was lost.',
-      { stepsAgo: 7 },
     );
   },
   whyNot: [
@@ -130,10 +129,9 @@ const slowFollower: Scenario = {
     run.deliver('PreVoteReply', 'B', 'C');
     run.note('C gets to the heartbeats, and follows A again.', { C: { role: 'follower' } });
     run.prologue(() => run.settle());
-    run.turningPoint(
+    stepsBack(run, 7).turningPoint(
       'C follows A again',
       'C gets to the heartbeats that were waiting. The term never changed, and no client noticed anything.',
-      { stepsAgo: 7 },
     );
   },
   outcome: {
@@ -153,7 +151,7 @@ function breakLink(run: Run, says: string): void {
   run.cut('C', 'A');
   run.beatUntilTimeout('C', 'A', 'B');
   loseContact(run, 'C');
-  run.turningPoint('The link between A and C is broken', says, { lost: ['A>C'] });
+  run.turningPoint('A broken link makes C lose contact with A', says, { lost: ['A>C'] });
 }
 
 const brokenLink: Scenario = {

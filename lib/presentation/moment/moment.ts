@@ -10,6 +10,8 @@ import { electionTimeoutRangeMs } from '../../cluster/random.ts';
 import { nodeError } from '../../cluster/run.ts';
 import type { World } from '../../cluster/world.ts';
 import type { Message, NodeId } from '../../node/contract.ts';
+import { noOp } from '../../node/key-value.ts';
+import { logOf } from '../../node/log.ts';
 import type { Shows, Trace } from '../../trace/trace.ts';
 import { memoizePerTrace } from '../../trace/trace.ts';
 import { findBrokenLog } from './broken-logs.ts';
@@ -41,6 +43,11 @@ export interface Moment {
   readonly demotions: Readonly<
     Record<NodeId, { readonly by: 'restart' | 'stepping down'; readonly atMs: number }>
   >;
+  /**
+   * For a node that is down, the last index that it applied in the step in which it crashed. Its
+   * state in `world` is the one from before that step.
+   */
+  readonly appliedAtCrash?: Readonly<Record<NodeId, number>> | undefined;
   readonly history: RunHistory;
   /** Once a guarantee is broken, it stays broken. */
   readonly contradiction: Contradiction | undefined;
@@ -84,6 +91,7 @@ export function nextMoment(previous: Moment, lastStep: StepSummary, world: World
     lost: listLostMessages(lastStep, before, world),
     diskFaults: updateDiskFaults(previous.diskFaults, lastStep, before, world),
     demotions: updateDemotions(previous, lastStep, world),
+    appliedAtCrash: updateAppliedAtCrash(previous, lastStep, world),
     contradiction: contradiction && markIfOutdated(world, contradiction),
   };
 }
@@ -130,6 +138,39 @@ function updateDemotions(
     ...demotions,
     [node]: { by: act.type === 'restart' ? 'restart' : 'stepping down', atMs: after.time },
   };
+}
+
+function updateAppliedAtCrash(
+  { appliedAtCrash, world: before }: Moment,
+  { node = '', effects = [] }: StepSummary,
+  after: World,
+): Moment['appliedAtCrash'] {
+  const hasCrashed = after.down.has(node) && !before.down.has(node);
+  if (!hasCrashed) return appliedAtCrash;
+
+  const applied = effects.filter((effect) => effect.type === 'apply');
+  return { ...appliedAtCrash, [node]: applied.at(-1)?.index ?? 0 };
+}
+
+/** How far a node knows the log to be committed, or knew it when it crashed. */
+export function lastKnownCommitOf({ world, appliedAtCrash }: Moment, node: NodeId): number {
+  const commitIndex = world.states[node]?.commitIndex ?? 0;
+  if (!world.down.has(node)) return commitIndex;
+  return Math.max(commitIndex, appliedAtCrash?.[node] ?? 0);
+}
+
+/** Finds the last command that a crashed leader committed, if no other node knows of the commit. */
+export function findUnannouncedCommit(moment: Moment, id: NodeId): string | undefined {
+  const { states, down } = moment.world;
+  const state = states[id];
+  if (state?.role !== 'leader' || !down.has(id)) return undefined;
+
+  const commitIndex = lastKnownCommitOf(moment, id);
+  const command = logOf(state).entryAt(commitIndex)?.command;
+  const isKnown = Object.values(states).some(
+    (each) => each !== state && (each.commitIndex ?? 0) >= commitIndex,
+  );
+  return isKnown || command === noOp ? undefined : command;
 }
 
 /** A message is lost if the step drops it, or sends it over a link that is cut. */

@@ -6,7 +6,7 @@ import type { World } from '../../cluster/world.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import type { KeyValues } from '../../node/key-value.ts';
-import { applyCommand, noOp } from '../../node/key-value.ts';
+import { applyCommand } from '../../node/key-value.ts';
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { listFieldEntries } from './step-summary.ts';
@@ -86,18 +86,6 @@ function listNewlyApplied(before: NodeState | undefined, after: NodeState): Appl
     const hadEffect = canTell && !yieldsNewValues(entries.toSpliced(offset, 1));
     return { ...entry, node, index: firstIndex + offset, during, asLeader, hadEffect };
   });
-}
-
-/** Finds the last command that a crashed leader committed, if no other node knows of the commit. */
-export function findUnannouncedCommit({ states, down }: World, id: NodeId): string | undefined {
-  const state = states[id];
-  if (state?.role !== 'leader' || !down.has(id)) return undefined;
-  const { commitIndex = 0 } = state;
-  const command = logOf(state).entryAt(commitIndex)?.command;
-  const isKnown = Object.values(states).some(
-    (each) => each !== state && (each.commitIndex ?? 0) >= commitIndex,
-  );
-  return isKnown || command === noOp ? undefined : command;
 }
 
 /** What a node's state machine holds. */

@@ -4,7 +4,7 @@
 
 import type { World } from '../../cluster/world.ts';
 import { listFieldEntries } from '../moment/step-summary.ts';
-import { findUnannouncedCommit } from '../moment/run-history.ts';
+import { findUnannouncedCommit, lastKnownCommitOf } from '../moment/moment.ts';
 import type { NodeState } from '../../node/contract.ts';
 import { Log, logOf } from '../../node/log.ts';
 import type { LogRow } from '../../trace/trace.ts';
@@ -69,12 +69,14 @@ function findDurableLog(id: string, { features, moment }: Scene) {
   return saved && (saved.log ?? Log.empty);
 }
 
-/** Replaces the log of each crashed node with the log on its disk. */
+/** Gives each crashed node the log on its disk, and the last commit that it knew of. */
 function computeSurvivingStates(scene: Scene): Record<string, NodeState> {
   const { states, down } = scene.moment.world;
   const surviving = Object.entries(states).map(([id, state]): [string, NodeState] => {
-    const log = down.has(id) && state.log ? findDurableLog(id, scene) : undefined;
-    return [id, log ? { ...state, log } : state];
+    if (!down.has(id) || !state.log) return [id, state];
+
+    const log = findDurableLog(id, scene) ?? state.log;
+    return [id, { ...state, log, commitIndex: lastKnownCommitOf(scene.moment, id) }];
   });
   return Object.fromEntries(surviving);
 }
@@ -88,7 +90,7 @@ function findNodesWithHiddenCommits(scene: Scene): Set<string> {
   const hidden = [...world.down].filter((id) => {
     if (listSceneMarks(scene).some(({ node }) => node === id)) return false;
     // If disks are drawn, the note says that the node's memory is gone instead.
-    return scene.features.disks || !findUnannouncedCommit(world, id);
+    return scene.features.disks || !findUnannouncedCommit(scene.moment, id);
   });
   return new Set(hidden);
 }

@@ -49,6 +49,7 @@ const outerRadius = radius + 6;
 const roleHeightPx = 19;
 const noteHeightPx = 14;
 const noteIconWidthPx = 14;
+const crashNoteWidthPx = 104;
 const labelFont = { size: 11.5, isBold: true };
 
 export function measureNodeCell(scene: Scene): PixelSize {
@@ -93,10 +94,13 @@ export function placeNode(
   const diskBox = { x: outward * (outerRadius + 2 + diskSize.width / 2), y: 0, ...diskSize };
 
   const state = scene.moment.world.states[id];
+  // A crashed node has only one note, such as "committed x+=a", which may be wider than its cell.
+  const isDown = scene.moment.world.down.has(id);
+  const noteWidthPx = Math.max(cell.width + 6, isDown ? crashNoteWidthPx : 0);
   const notes = (state ? listNodeNotes(state, scene, tallies) : [])
     .slice(0, countNoteLines(scene))
     .map((note, line) =>
-      placeNote(note, { x: shiftPx, y: outerRadius + noteHeightPx * (line + 0.5) }, cell.width + 6),
+      placeNote(note, { x: shiftPx, y: outerRadius + noteHeightPx * (line + 0.5) }, noteWidthPx),
     );
   const role = drawRole(id, scene);
 

@@ -9,7 +9,8 @@ import { electionTimeoutRangeMs } from '../../cluster/random.ts';
 import { islandsOf } from '../../cluster/world.ts';
 import { fieldOf, listFieldEntries, roundOf } from '../moment/step-summary.ts';
 import { holdsLease } from '../moment/leases.ts';
-import { keyValuesOf, findUnannouncedCommit } from '../moment/run-history.ts';
+import { findUnannouncedCommit } from '../moment/moment.ts';
+import { keyValuesOf } from '../moment/run-history.ts';
 import { leadersIn } from '../moment/reach.ts';
 import type { Tally } from '../moment/tallies.ts';
 import { abbreviateCommand } from '../narrator/messages.ts';
@@ -155,7 +156,7 @@ const findLostMemory: NoteFinder = (_, { features }) =>
   features.disks ? mutedNote('memory is gone') : undefined;
 
 const findCommitBeforeCrash: NoteFinder = ({ id }, { moment }) => {
-  const command = findUnannouncedCommit(moment.world, id);
+  const command = findUnannouncedCommit(moment, id);
   return command === undefined ? undefined : goodNote(`committed ${abbreviateCommand(command)}`);
 };
 

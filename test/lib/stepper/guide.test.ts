@@ -52,9 +52,9 @@ for (const key of ['right', 'N']) {
     const [exercisePath] = /chapters\S+exercise\.ts/.exec(screens.at(-1));
     t.ok(existsSync(join(packageRoot, exercisePath)));
 
-    // The key ← leads back to the last step: "Step 16 of 16 · 370 ms … ★ Now nobody leads".
+    // The key ← leads back to the last step: "Step 16 of 16 · 370 ms … C receives AppendEntries".
     const afterGoingBack = press('left');
-    t.match(afterGoingBack, /Step (\d+) of \1 .* ★ Now nobody leads/);
+    t.match(afterGoingBack, /Step (\d+) of \1 .* C receives AppendEntries from B/);
     t.end();
   });
 }

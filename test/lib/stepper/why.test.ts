@@ -159,27 +159,24 @@ test('a rule that refines itself, next to a half-typed one, is not found and is 
 });
 
 test('at a star, w begins with the earlier step that its title is about', (t) => {
-  const run = sceneNamed('02-terms', 'newer-term-wins');
-  const starStep = run.trace.steps.length;
-  const stepDownStep = starStep - 3;
+  const run = sceneNamed('03-voting', 'late-vote');
 
-  const text = whyAt(run, starStep);
+  const text = whyAt(run, 9);
 
-  // "★ A steps down and follows B … Step 15: A receives AppendEntries … Step 18: A receives …"
-  const order = `^★ A steps down.* Step ${stepDownStep}: .*✓ adopt-newer-term fired.* Step ${starStep}: `;
-  t.match(text, new RegExp(order));
+  // "★ B gives its vote in term 2 to C … Step 8: B receives RequestVote … Step 9: B receives …"
+  t.match(text, /^★ B gives its vote.* Step 8: .*✓ grant-vote fired.* Step 9: /);
   t.end();
 });
 
 test('only at a star, w names the steps that have changed a node since the star before', (t) => {
-  const run = sceneNamed('03-voting', 'one-vote-a-term');
+  const run = sceneNamed('03-voting', 'old-leader');
 
-  const atStar = whyAt(run, 12);
-  const beforeStar = whyAt(run, 11);
+  const atStar = whyAt(run, 14);
+  const beforeStar = whyAt(run, 13);
 
-  // "★ B gives up and follows A On the way here (← goes back): follow-leader in step 9. Step 12: …"
-  t.match(atStar, /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
-  t.doesNotMatch(beforeStar, /in step 9/);
+  // "★ B is elected … On the way here (← goes back): start-election in step 12, … Step 14: …"
+  t.match(atStar, /^★ B is elected .* start-election in step 12\b.* Step 14: /);
+  t.doesNotMatch(beforeStar, /in step 12/);
   t.end();
 });
 

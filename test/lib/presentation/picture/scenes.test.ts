@@ -185,6 +185,12 @@ const textsAtStep = [
     text: 'committed x=1',
   },
   {
+    what: 'a commit in the very step of a crash',
+    run: '08-persistence/executed-twice',
+    step: 3,
+    text: 'committed x+=a',
+  },
+  {
     what: 'the voters that a faulty node uses',
     run: 'harm/the-latest-configuration-is-in-force',
     step: 51,
@@ -411,25 +417,26 @@ function describeMessageStyles(scene) {
 }
 
 test('a lost message is red and dashed, but a vote that arrives and is ignored is not', (t) => {
-  const withSpareVote = sceneAt(recordedPoints('07-prevote/clean-pre-vote'), 13);
+  const withSpareVote = sceneAt(recordedPoints('03-voting/clean-election'), 7);
   const withLoss = sceneAt(recordedPoints('04-replication/lost-before-commit'), 4);
 
   t.same(describeMessageStyles(withSpareVote), [
-    ['arrived', false, false],
     ['ignored', false, false],
+    ['arrived', false, false],
+    ['arrived', false, false],
   ]);
   t.same(describeMessageStyles(withLoss)[0], ['lost', true, true]);
   t.end();
 });
 
 test('a message on which its receiver fails is not drawn as ignored', (t) => {
-  // The picture of step 13 shows a spare vote, which arrives in step 11 and changes nothing.
-  const trace = readStoredTrace('07-prevote/clean-pre-vote');
-  const fact = { step: 11, says: 'it fails: boom' };
+  // The picture of step 7 shows a spare vote, which arrives in step 5 and changes nothing.
+  const trace = readStoredTrace('03-voting/clean-election');
+  const fact = { step: 5, says: 'it fails: boom' };
   const failure = { property: nodeError, paper: '', earlier: fact, later: fact };
   const isIgnoredWith = (violation) => {
     const header = { ...trace.header, violation };
-    const scene = sceneAt(buildTurningPointScenes({ ...trace, header }, {}), 13);
+    const scene = sceneAt(buildTurningPointScenes({ ...trace, header }, {}), 7);
     return describeMessageStyles(scene).some(([status]) => status === 'ignored');
   };
 
@@ -591,6 +598,20 @@ test('after two nodes apply different entries, their stores are marked only if t
   const withEqualValues = countMarkedStores(() => 7);
 
   t.deepEqual([withDifferentValues, withEqualValues], [2, 0]);
+  t.end();
+});
+
+test("a crashed leader's entry is filled only if the leader committed it before the crash", (t) => {
+  const isFilledOnA = (run, step) => {
+    const trace = readStoredTrace(run);
+    const moments = listTraceMoments(trace);
+    const scene = buildSceneAtStep(buildPictureSetting(trace, moments), moments, [{ step }], step);
+    // Ann's command follows the no-op.
+    return buildNodeLogRows(scene).find(({ node }) => node === 'A').entries[1].committed;
+  };
+
+  t.ok(isFilledOnA('09-clients/executed-once', 16), 'A commits and crashes in the same step');
+  t.notOk(isFilledOnA('09-clients/twice-in-the-log', 16), "A crashes before B's reply arrives");
   t.end();
 });
 
