@@ -127,10 +127,10 @@ test('a node that is only slower than ours is shown its lost attack, and exits w
   t.end();
 });
 
-test('the help says that the exit code depends only on todos and tests', (t) => {
+test('the help says that the exit code is 0 only for a solved exercise', (t) => {
   const { stdout } = runCliIn('.', ['watch', '--help']);
 
-  t.match(unwrap(stdout), /0 if no `todo` is left and every test passes/);
+  t.match(unwrap(stdout), /0 if the exercise is solved/);
   t.end();
 });
 
