@@ -30,3 +30,20 @@ for (const [name, node] of Object.entries(designs)) {
     t.end();
   });
 }
+
+test('a new voter must vote even before it has received the entry that adds it', (t) => {
+  const node = designs['single-server changes'];
+  const abstaining = {
+    ...node,
+    step(state, event) {
+      const isVoter = state.configuration.flat().includes(state.id);
+      const abstains = event.type === 'RequestVote' && !isVoter;
+      return abstains ? { state, effects: [] } : node.step(state, event);
+    },
+  };
+
+  t.deepEqual(listProblems(abstaining), [
+    'A crashes when only B has received the entry with the voters A B C D. B, C, and D are up, but elect no leader in 6000 ms',
+  ]);
+  t.end();
+});
