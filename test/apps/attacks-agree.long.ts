@@ -73,7 +73,7 @@ const toMarks = (passes: boolean[]) => passes.map((passed) => (passed ? '+' : '-
 function askGrade(folder, number, file) {
   const { stdout } = runCliIn(folder, ['grade', file, '--chapter', number, '--seed', '1']);
   // "  ✗ Voting: Survives a vote that arrives twice (0 of 2)"
-  const lines = stdout.match(/^ {2}[✓✗] .*: Survives .*/gm);
+  const lines = stdout.match(/^ {2}[✓✗○] .*: Survives .*/gm);
   return {
     marks: toMarks(lines.map((line) => line.includes('✓'))),
     // "30 of 30 points: 14 passed, …"
