@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import { chapter as roles } from '../../../chapters/01-roles/teaching/chapter.ts';
-import { packageRoot } from '../../../lib/files/root.ts';
+import { packageRoot, resolveRuntimeFile } from '../../../lib/files/root.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
@@ -71,9 +71,9 @@ function buildStarterCommand(commands: ProgramCommands): string {
   const python = findPythonIn(commands);
   const [tool, file] =
     python === undefined
-      ? [process.execPath, 'dist/apps/grader/submission/starter-process.js']
-      : [python, 'starters/capstone/raft.py'];
-  return `${quoteForShell(tool)} ${quoteForShell(join(packageRoot, file))}`;
+      ? [process.execPath, resolveRuntimeFile('apps/grader/submission/starter-process.ts')]
+      : [python, join(packageRoot, 'starters/capstone/raft.py')];
+  return `${quoteForShell(tool)} ${quoteForShell(file)}`;
 }
 
 const findPythonIn = ({ command, build, version }: ProgramCommands) =>

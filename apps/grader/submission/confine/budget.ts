@@ -9,7 +9,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { packageRoot } from '../../../../lib/files/root.ts';
+import { resolveRuntimeFile } from '../../../../lib/files/root.ts';
 import { DiskFullError } from '../../../../lib/grader/child-process/disk-space.ts';
 import { measureFolders, readFreeBytes } from './measure-usage.ts';
 
@@ -72,7 +72,7 @@ export function watchBudgets(root: string, writableFolders: string[], budgets: B
   const initialBytes = measureFolders(writableFolders, Infinity);
 
   // The thread that starts a program may block until it ends, so it can't watch by itself.
-  const script = join(packageRoot, 'dist/apps/grader/submission/confine/budget-thread.js');
+  const script = resolveRuntimeFile('apps/grader/submission/confine/budget-thread.ts');
   thread ??= new Worker(script, { execArgv: [] });
   thread.unref();
   thread.postMessage({ root, writableFolders, initialBytes, budgets } satisfies WatchedProgram);
