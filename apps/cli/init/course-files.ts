@@ -7,6 +7,7 @@ import { readPackageFile } from '../../../lib/files/root.ts';
 import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { courseSettingsFile } from '../../grader/course/course.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
+import { buildAllowScripts } from './package-source.ts';
 
 const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
@@ -52,6 +53,7 @@ export function buildCourseFiles(source: string): Record<string, string> {
       name: 'my-course',
       private: true,
       dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
+      allowScripts: buildAllowScripts(source),
     }),
     'tsconfig.json': formatJson({
       compilerOptions: {

@@ -3,7 +3,7 @@
 
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readTsxVersion } from './package-source.ts';
+import { buildAllowScripts, readTsxVersion } from './package-source.ts';
 
 /** The text of each file, by its path in the project. */
 export type ProjectFiles = Record<string, string>;
@@ -25,6 +25,7 @@ export const buildSupportFiles = (source: string, test = 'raft-notebook grade'):
     private: true,
     scripts: { test },
     dependencies: { 'raft-notebook': source, tsx: readTsxVersion() },
+    allowScripts: buildAllowScripts(source),
   }),
   'tsconfig.json': formatJson({
     compilerOptions: {
