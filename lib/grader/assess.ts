@@ -19,7 +19,7 @@ import { findWorstFailure } from './judge/verdict.ts';
 import type { AttackContext } from './report/attack-results.ts';
 import { addAttackResults, listUnwrittenRules } from './report/attack-results.ts';
 import { addFindingsBeforeTimeout } from './report/before-timeout.ts';
-import type { UnscoredResult } from './report/manifest.ts';
+import type { UnscoredResult } from './report/report.ts';
 import type { ResultContext } from './report/results.ts';
 import { buildTestResults } from './report/results.ts';
 import { JsonNode } from '../student-code/json-node.ts';

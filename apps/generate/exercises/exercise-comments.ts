@@ -12,7 +12,7 @@ import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { list } from '../../../lib/trace/format-values.ts';
-import type { InheritedRuleCode } from './inherited.ts';
+import type { InheritedRuleCode } from '../../../lib/exercise/rule-source.ts';
 
 const maxCommentColumns = 100;
 

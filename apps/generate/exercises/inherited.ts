@@ -9,18 +9,11 @@ import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-pla
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isActionName } from '../../../lib/exercise/blanks.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
-import type { Excerpt, RuleSource } from '../../../lib/exercise/rule-source.ts';
+import type { Excerpt, InheritedRuleCode, RuleSource } from '../../../lib/exercise/rule-source.ts';
 import { actionsOf, findRuleInModule } from '../../../lib/exercise/rule-source.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { readPackageModule } from '../../../lib/stepper/sources.ts';
-
-export interface InheritedRuleCode {
-  /** The source of the inherited conditions and actions that still run, and of the flag `last`. */
-  readonly lines: readonly string[];
-  /** Tells the student what to write besides those lines. Code in it is between backticks. */
-  readonly task: string | undefined;
-}
 
 const lastLine = "last: true, // If this rule fires, later rules don't see the event.";
 

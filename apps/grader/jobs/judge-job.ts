@@ -8,7 +8,7 @@ import { buildProblemAtLine } from '../../../lib/type-check/advice/problem-at-li
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { failAllTests } from '../../../lib/grader/report/results.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../lib/grader/report/report.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';

@@ -3,8 +3,7 @@
 // which one the student should look at first.
 
 import { safetyTest, listGradedTests } from '../../../lib/grader/score/score.ts';
-import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
-import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
+import type { Report, TestResult, UnscoredResult } from '../../../lib/grader/report/report.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 

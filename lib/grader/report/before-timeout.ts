@@ -9,7 +9,7 @@ import { renderFullText } from '../render/render.ts';
 import type { ProgramCrash } from '../../student-code/errors.ts';
 import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
-import type { UnscoredResult } from './manifest.ts';
+import type { UnscoredResult } from './report.ts';
 
 /** A failure that was found before the timeout, with the ID of the test that it belongs to. */
 interface Finding {

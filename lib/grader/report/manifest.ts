@@ -3,7 +3,7 @@
 
 import { isRecord } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
-import type { TestResult } from './report.ts';
+import type { TestResult, UnscoredResult } from './report.ts';
 import { isPassed } from './report.ts';
 
 /** The points that each test is worth, by chapter and then by test, in the order of the file. */
@@ -23,8 +23,7 @@ export const withTestNames = (
   names: new Map([...(manifest.names ?? []), ...tests.map(({ id, name }) => [id, name] as const)]),
 });
 
-/** A test's result, before the manifest has given it points. */
-export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
+export type { UnscoredResult };
 
 /**
  * Reads points by chapter and test, such as `{ "03-voting": { "one-vote-a-term": 2 } }`. Throws

@@ -116,6 +116,9 @@ export interface TestResult {
   readonly printed?: readonly string[];
 }
 
+/** A test's result, before the manifest has given it points. */
+export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
+
 interface DebugCommand {
   readonly step: number;
   readonly command: string;

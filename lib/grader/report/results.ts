@@ -5,7 +5,7 @@
 // failure is "charged" if it costs points.
 
 import type { RaftNode } from '../../node/contract.ts';
-import type { UnscoredResult } from './manifest.ts';
+import type { UnscoredResult } from './report.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 import type { SourceLocation } from '../../student-code/errors.ts';

@@ -1,8 +1,7 @@
 // A smoke test plays only some of the grader's runs, to give quick feedback while a student edits.
 // This file defines what it reports: at most one failure, and no points.
 
-import type { UnscoredResult } from './manifest.ts';
-import type { BlamedRule } from './report.ts';
+import type { BlamedRule, UnscoredResult } from './report.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
 export interface SmokeTestResult {

@@ -3,7 +3,7 @@
 
 import type { ApiEntry } from '../../../../lib/exercise/api-reference.ts';
 import type { ExerciseTexts } from '../../../../lib/exercise/merge-sources.ts';
-import type { InheritedRuleCode } from '../../../generate/exercises/inherited.ts';
+import type { InheritedRuleCode } from '../../../../lib/exercise/rule-source.ts';
 
 /** What a lesson says about one rule. */
 export interface RuleLesson {

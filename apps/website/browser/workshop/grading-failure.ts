@@ -11,7 +11,7 @@ import { hasHarmRun } from '../../../../lib/grader/describe/harm-runs.ts';
 import { describeSymptom } from '../../../../lib/grader/describe/sentences.ts';
 import type { Diagnosis } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
-import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../../lib/grader/report/report.ts';
 import type { Schedule } from '../../../../lib/search/shorten.ts';
 
 export interface GradingFailure {
