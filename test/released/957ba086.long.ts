@@ -5,7 +5,7 @@
 
 import { join } from 'node:path';
 import test from 'tape';
-import { parseLogsAddress } from '../../apps/website/browser/logs/link.tsx';
+import { parseLogsAddress } from '../../apps/website/browser/logs/link.ts';
 import { buildLogGrid } from '../../lib/log-puzzles/grid.ts';
 import { generatePracticeProblem } from '../../lib/log-puzzles/practice.ts';
 import { createEmptyFolder } from '../apps/database/folders.ts';

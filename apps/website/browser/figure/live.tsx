@@ -42,7 +42,7 @@ import { formatRulePart } from '../panels/part-picker.tsx';
 import { isAboutNodes } from '../panels/question.tsx';
 import { openRecording } from '../recording/open.ts';
 import { ClusterView } from '../stage/cluster-view.tsx';
-import { alertError, loadOnDemand } from '../platform/on-demand.tsx';
+import { alertError, loadOnDemand } from '../platform/on-demand.ts';
 import type { ReaderState } from '../platform/reader-state.ts';
 import { useSavedState } from '../platform/reader-state.ts';
 import { siteUrl } from '../platform/site-url.ts';

@@ -13,7 +13,7 @@ import { isEmbedded } from '../lecture/embed.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { createLiveRun, playLiveRun } from '../run/live-run.ts';
 import { LiveFigure } from './live.tsx';
-import { loadOnDemand } from '../platform/on-demand.tsx';
+import { loadOnDemand } from '../platform/on-demand.ts';
 import type { ReaderState } from '../platform/reader-state.ts';
 import { isAtLink } from '../platform/reader-state.ts';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';

@@ -7,7 +7,7 @@ import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { MissingPartResult } from '../../../../lib/search/missing-part.ts';
 import { hasBrokenRun, isFindingLinked } from '../run/finding.ts';
 import { isEmbedded } from '../lecture/embed.ts';
-import { LoadFailureNotice } from '../platform/on-demand.tsx';
+import { LoadFailureNotice } from '../platform/load-failure-notice.tsx';
 import type { ReaderState } from '../platform/reader-state.ts';
 import { isAtLink } from '../platform/reader-state.ts';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';

@@ -14,12 +14,8 @@ import { useSavedState } from '../platform/reader-state.ts';
 import { readStorage, writeStorage } from '../platform/storage.ts';
 import { AnswerExplanation, AnswerSummary } from './answers.tsx';
 import { LogGridEditor } from './editor.tsx';
-import {
-  formatLogsAddress,
-  CopyLinkButton,
-  damagedLogsLinkWarning,
-  parseLogsAddress,
-} from './link.tsx';
+import { CopyLinkButton } from './copy-link-button.tsx';
+import { formatLogsAddress, damagedLogsLinkWarning, parseLogsAddress } from './link.ts';
 import { defaultLogPreset, logPresets } from './presets.ts';
 import { useLogsSolution } from './solution.ts';
 

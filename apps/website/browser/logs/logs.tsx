@@ -5,7 +5,7 @@
 // Read the rest in this order:
 // - custom-logs.tsx and editor.tsx: the panel for the reader's own logs, with presets.ts.
 // - practice.tsx: the panel with random practice problems.
-// - table.tsx, answers.tsx, and link.tsx: what both panels show.
+// - table.tsx, answers.tsx, link.ts, and copy-link-button.tsx: what both panels show.
 // - solution.ts and worker.ts: computing the answers in the background.
 
 import { render } from 'preact';

@@ -24,7 +24,7 @@ import { runsOnRealCluster } from '../run/real-cluster.ts';
 import { RulesPanel } from './rules.tsx';
 import { describeRuleDifferences, listRunRules, listTaughtRules } from './run-rules.ts';
 import { downloadFile } from '../platform/download.ts';
-import { alertError, loadOnDemand } from '../platform/on-demand.tsx';
+import { alertError, loadOnDemand } from '../platform/on-demand.ts';
 import { searchedNodes } from '../run/violation-search.ts';
 import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';

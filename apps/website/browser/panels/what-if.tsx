@@ -9,7 +9,7 @@ import { PartPicker } from './part-picker.tsx';
 import type { SearchUpdate } from '../run/violation-search.ts';
 import { startViolationSearch } from '../run/violation-search.ts';
 import { isFromDisk } from '../platform/from-disk.tsx';
-import { LoadFailureNotice } from '../platform/on-demand.tsx';
+import { LoadFailureNotice } from '../platform/load-failure-notice.tsx';
 
 interface Props {
   readonly chapter: Chapter;

@@ -6,7 +6,7 @@
 // - stepper.tsx steps through a recording, and excerpt-scene.ts builds its pictures.
 // - cluster-log.tsx steps through a log.
 
-import { LoadFailure } from '../platform/on-demand.tsx';
+import { LoadFailure } from '../platform/on-demand.ts';
 import { siteUrl } from '../platform/site-url.ts';
 
 export const openRecordingEvent = 'open-recording';

@@ -4,7 +4,7 @@
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { loadOnDemand } from '../platform/on-demand.tsx';
+import { loadOnDemand } from '../platform/on-demand.ts';
 
 /**
  * Returns the chapter with the scenarios of its lesson. An old link may name a `wanted` scenario

@@ -4,7 +4,7 @@
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
 import { looksLikeNode } from '../../../../lib/exercise/module-outline.ts';
-import { loadOnDemand } from '../platform/on-demand.tsx';
+import { loadOnDemand } from '../platform/on-demand.ts';
 import type { WorkshopTexts } from './exercise-files.ts';
 import { readExerciseCode, findExerciseForPath, UnloadableFileError } from './exercise-files.ts';
 

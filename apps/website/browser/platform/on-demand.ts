@@ -2,7 +2,7 @@
 // or the website may have been updated. This file has the message for such a failure.
 
 /** A browser may remember that an import has failed, so only a reload is sure to try it again. */
-const loadFailureMessage =
+export const loadFailureMessage =
   'This part of the page could not be loaded. Check your connection, and reload the page.';
 
 export class LoadFailure extends Error {
@@ -18,14 +18,6 @@ export async function loadOnDemand<Module>(loading: Promise<Module>): Promise<Mo
   } catch (error) {
     throw new LoadFailure({ cause: error });
   }
-}
-
-export function LoadFailureNotice() {
-  return (
-    <p class="warning" role="alert">
-      {loadFailureMessage}
-    </p>
-  );
 }
 
 export const alertError = (error: unknown): void =>

@@ -4,13 +4,11 @@
 // entries, and `-` is an empty log. `#logs=3_3.4&names=S1.S2&first=10&nodes=2` also names the
 // nodes, and says that the first entry shown has index 10.
 
-import { useState } from 'preact/hooks';
 import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
 import { hasOwnNames, listShownLogs } from '../../../../lib/log-puzzles/grid.ts';
 import { nodeLetter } from '../../../../lib/log-puzzles/logs.ts';
 import { UnclearLogsError } from '../../../../lib/log-puzzles/limits.ts';
 import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
-import { buildPageLink } from '../lecture/embed.ts';
 
 export const damagedLogsLinkWarning =
   'This link is incomplete or damaged. Ask the sender for the full link.';
@@ -44,29 +42,4 @@ export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
     if (error instanceof UnclearLogsError) return undefined;
     throw error;
   }
-}
-
-/** `address` is the part after `#`. */
-export function CopyLinkButton({ address }: { readonly address: string }) {
-  // The message about a copy is shown only as long as the address stays the same.
-  const [lastCopy, setLastCopy] = useState<{ address: string; message: string }>();
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(buildPageLink(address));
-      setLastCopy({ address, message: '✓ Link copied' });
-    } catch {
-      setLastCopy({
-        address,
-        message: `This page can’t use your clipboard. Copy this link yourself: ${buildPageLink(address)}`,
-      });
-    }
-  };
-  return (
-    <>
-      <button type="button" onClick={() => void copy()}>
-        Copy a link
-      </button>
-      <span aria-live="polite">{lastCopy?.address === address && lastCopy.message}</span>
-    </>
-  );
 }
