@@ -7,7 +7,8 @@
 // told how to move it aside.
 //
 // docs/upgrade.md pipes the new release's copy of this file into `node`, so that it works in a
-// clone of any age. That's why it imports nothing but Node's own modules.
+// clone of any age. That's why it imports nothing but Node's own modules. Node.js runs piped
+// code as CommonJS, whatever package.json says.
 
 const { execFileSync } = require('node:child_process');
 const { existsSync, lstatSync, mkdtempSync, readFileSync, rmSync } = require('node:fs');

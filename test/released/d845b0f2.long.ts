@@ -8,7 +8,6 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import test from 'tape';
-import '../../bin/refresh.js';
 import { compileSuiteFile } from '../../apps/grader/course/suite-file.ts';
 import { findSandboxProblem } from '../../apps/grader/submission/bubblewrap.ts';
 import { findPythonCommand } from '../../apps/grader/submission/toolchains.ts';

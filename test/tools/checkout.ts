@@ -8,11 +8,7 @@ import { packageRoot } from '../../lib/files/root.ts';
 const leftOut = /^(\.git|node_modules|site(\.part)?|graded|found|data|raft-stress)$/;
 
 export function copyCheckout(copy: string): void {
-  // With their times, the files in dist/ need not be compiled again.
   for (const name of readdirSync(packageRoot).filter((each) => !leftOut.test(each)))
-    cpSync(join(packageRoot, name), join(copy, name), {
-      recursive: true,
-      preserveTimestamps: true,
-    });
+    cpSync(join(packageRoot, name), join(copy, name), { recursive: true });
   symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'), 'junction');
 }

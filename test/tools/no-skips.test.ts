@@ -19,7 +19,7 @@ test('looking for a browser and for Go prints nothing if they are missing', (t) 
     console.log(require('./test/apps/stress/virtual/new-go.ts').skipUnlessNewGo.skip);`;
 
   // With an empty PATH, no tool is found by its name.
-  const { stdout } = spawnSync(process.execPath, ['-r', './tools/register.js', '-e', script], {
+  const { stdout } = spawnSync(process.execPath, ['-e', script], {
     cwd: packageRoot,
     env: { PATH: '' },
   });

@@ -29,6 +29,7 @@ import { command as watch } from '../../../apps/cli/watch/watch.ts';
 import { zoo } from '../../../tools/zoo.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
+import { cliPath, printLoadedModules } from './command.ts';
 
 const grade = createGradeCommand(() => undefined);
 /** The command that steps through the runs of chapter 3. */
@@ -197,30 +198,26 @@ longTest('each usage mistake gets a short message that says what would be right'
 });
 
 longTest('`grade --help` names every milestone, without loading a chapter or the grader', (t) => {
-  // This script prints the help to stdout, and the paths of all loaded modules to stderr.
-  const code = `process.argv = ['node', 'raft-notebook', 'grade', '--help'];
-    process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));
-    require('./dist/apps/cli/main.js');`;
+  const args = [...printLoadedModules, cliPath, 'grade', '--help'];
   const names = milestones.map(({ name }) => name.replace('capstone-', ''));
 
-  const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
+  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
 
   const unwrappedHelp = stdout.replace(/\s+/g, ' ');
   t.ok(unwrappedHelp.includes(`(${names.join(', ')})`), stdout);
-  // A dot stands for either path separator, as in "…/dist/apps/cli/grade/grade.js".
-  t.match(stderr, /cli.grade.grade\.js/, 'the loaded modules are listed');
+  // "file:///…/apps/cli/grade/grade.ts"
+  t.match(stderr, /cli.grade.grade\.ts/, 'the loaded modules are listed');
   t.doesNotMatch(stderr, /chapters.\d|apps.grader/);
   t.end();
 });
 
 longTest("`grade` starts without TypeScript's compiler, which is slow to load", (t) => {
-  const code = `require('./dist/apps/cli/grade/run-grade.js');
-    console.log(Object.keys(require.cache).join('\\n'));`;
+  const args = [...printLoadedModules, 'apps/cli/grade/run-grade.ts'];
 
-  const { stdout } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
+  const { stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
 
-  t.match(stdout, /run-grade\.js/, 'the loaded modules are listed');
-  t.doesNotMatch(stdout, /node_modules.typescript\b/);
+  t.match(stderr, /node_modules.commander\b/, 'the loaded packages are listed');
+  t.doesNotMatch(stderr, /node_modules.typescript\b/);
   t.end();
 });
 
@@ -233,7 +230,7 @@ test('a chapter is found by its number, its topic, and its folder', (t) => {
 
 /** Runs a script whose stdout nobody reads. Returns its exit code and its stderr. */
 async function runWithClosedStdout(...args: string[]) {
-  const child = spawn(process.execPath, ['--import', 'tsx', ...args]);
+  const child = spawn(process.execPath, args);
   child.stdout.destroy();
   const closed = once(child, 'close');
   const stderr = await text(child.stderr);

@@ -7,7 +7,7 @@ import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { createEmptyFolder } from '../database/folders.ts';
-import { cliPath, envOutsideNpm, runCliIn } from './command.ts';
+import { cliPath, envOutsideNpm, printLoadedModules, runCliIn } from './command.ts';
 
 function createProject(t) {
   const project = createEmptyFolder(t);
@@ -17,12 +17,10 @@ function createProject(t) {
 
 /** Runs `progress` in a new process, and tells whether it has loaded the code that grades. */
 function runProgress(cwd) {
-  const code = `process.argv = ['node', 'raft-notebook', 'progress'];
-    process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));
-    require(${JSON.stringify(cliPath)});`;
+  const args = [...printLoadedModules, cliPath, 'progress'];
   const options = { cwd, env: envOutsideNpm, encoding: 'utf8' };
-  const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], options);
-  return { stdout, hasGraded: stderr.includes('progress-grading.js') };
+  const { stdout, stderr } = spawnSync(process.execPath, args, options);
+  return { stdout, hasGraded: stderr.includes('progress-grading.ts') };
 }
 
 test('untouched exercises are not graded, and get the same table as if they were', (t) => {

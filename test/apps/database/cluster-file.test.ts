@@ -3,22 +3,21 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { mock } from 'node:test';
 import test from 'tape';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { readClusterFile, writeClusterFile } from '../../../apps/database/cluster-file.ts';
 import { createEmptyFolder } from './folders.ts';
+import { mockFs } from '../../mock-fs.ts';
 
 test('cluster.json is synced before it gets its name, and its folder afterward', (t) => {
   const path = join(createEmptyFolder(t), 'cluster.json');
   const cluster = createClusterConfig(3, 8000);
   // For each sync: what was synced, and whether that was before or after cluster.json appeared.
   const synced: string[] = [];
-  const sync = mock.method(fs, 'fsyncSync', (file: number) => {
+  mockFs(t, 'fsyncSync', (file: number) => {
     const kind = fs.fstatSync(file).isFile() ? 'file' : 'folder';
     synced.push(`${kind} ${fs.existsSync(path) ? 'after' : 'before'}`);
   });
-  t.teardown(() => sync.mock.restore());
 
   writeClusterFile(path, cluster);
 

@@ -5,7 +5,6 @@
 
 import fs from 'node:fs';
 import { join } from 'node:path';
-import { mock } from 'node:test';
 import test from 'tape';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { formatDiskLine, parseDiskFile } from '../../../apps/database/disk-format.ts';
@@ -15,6 +14,7 @@ import { canonical } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { createEmptyFolder, readFilesIn, copyReleasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
+import { mockFs } from '../../mock-fs.ts';
 
 const cluster = createClusterConfig(3, 8000);
 const ownerA = computeDiskOwner('A', cluster);
@@ -223,19 +223,22 @@ longTest('a compacted disk keeps its owner and the numbers of its writes', (t) =
  * Opens A's folder, but makes one call of this function of `fs` throw, counting from 0. Returns
  * false if there were too few calls for that.
  */
-function openWithCrash(data: string, fsFunction, callNumber: number): boolean {
+function openWithCrash(t, data: string, fsFunction, callNumber: number): boolean {
   let hasCrashed = false;
-  mock.method(fs, fsFunction).mock.mockImplementationOnce(() => {
+  let callCount = 0;
+  const original = fs[fsFunction];
+  const restore = mockFs(t, fsFunction, (...args) => {
+    if (callCount++ !== callNumber) return original(...args);
     hasCrashed = true;
     throw new Error('crash');
-  }, callNumber);
+  });
 
   try {
     openNodeFolder(data, ownerA);
   } catch (error) {
     if (!hasCrashed) throw error;
   } finally {
-    mock.reset();
+    restore();
   }
   return hasCrashed;
 }
@@ -248,7 +251,7 @@ longTest('a released folder keeps all its data, wherever a crash interrupts its 
       const data = copyReleasedFolder(t);
       const expected = canonical(readDiskOfA(data).saved);
 
-      hasCrashed = openWithCrash(data, fsFunction, callNumber);
+      hasCrashed = openWithCrash(t, data, fsFunction, callNumber);
       const { saved } = openNodeFolder(data, ownerA);
 
       // The released log has six entries.
@@ -285,14 +288,16 @@ test("a node's files are complete even if the system writes only 7 bytes at a ti
   const recorder = new NodeRecorder(recordPath);
   recorder.note(step);
   const { writeSync } = fs;
-  t.teardown(() => mock.reset());
-  mock.method(fs, 'writeSync', (file, bytes, offset = 0, length = bytes.length, position = null) =>
-    writeSync(file, Buffer.from(bytes), offset, Math.min(length, 7), position),
+  const restore = mockFs(
+    t,
+    'writeSync',
+    (file, bytes, offset = 0, length = bytes.length, position = null) =>
+      writeSync(file, Buffer.from(bytes), offset, Math.min(length, 7), position),
   );
 
   recorder.write();
   openNodeFolder(data, ownerA);
-  mock.reset();
+  restore();
 
   const recorded = JSON.parse(fs.readFileSync(recordPath, 'utf8'));
   t.deepEqual(recorded.event, step.event, 'the record of events is intact');
@@ -306,12 +311,11 @@ test(
   (t) => {
     const parent = createEmptyFolder(t);
     const syncedInodes: number[] = [];
-    t.teardown(() => mock.reset());
-    mock.method(fs, 'fsyncSync', (file) => syncedInodes.push(fs.fstatSync(file).ino));
+    const restore = mockFs(t, 'fsyncSync', (file) => syncedInodes.push(fs.fstatSync(file).ino));
 
     // This creates the folders data and data/A.
     openNodeFolder(join(parent, 'data'), ownerA);
-    mock.reset();
+    restore();
 
     for (const folder of ['.', 'data', 'data/A']) {
       const { ino } = fs.statSync(join(parent, folder));

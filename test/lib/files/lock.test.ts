@@ -35,7 +35,7 @@ test('a lock holds for every path to its folder, and for no other folder', async
 /** Starts a process that locks the folder and keeps running. Returns it once it has the lock. */
 async function lockInChildProcess(t, folder) {
   const script = `require('./lib/files/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
-  const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {
+  const child = spawn(process.execPath, ['-e', script, folder], {
     cwd: packageRoot,
   });
   t.teardown(() => void child.kill('SIGKILL'));

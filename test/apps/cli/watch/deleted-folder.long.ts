@@ -3,7 +3,6 @@
 // worst moments. Each runs a script in a process of its own, because it deletes its working folder.
 
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
@@ -16,7 +15,7 @@ function runScript(script: string): string {
     const fs = require('node:fs');
     const folder = process.cwd();
     const root = ${JSON.stringify(packageRoot)};`;
-  const args = ['--require', join(packageRoot, 'tools/register.js'), '--eval', prelude + script];
+  const args = ['--eval', prelude + script];
 
   const { stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: createFolderWith({}),

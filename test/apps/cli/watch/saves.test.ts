@@ -11,6 +11,7 @@ import test from 'tape';
 import { listScriptInputFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { checkEachSave } from '../../../../apps/cli/watch/saves.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
+import { mockFs } from '../../../mock-fs.ts';
 
 /**
  * Starts `checkEachSave` for a script in a new folder, and lets it run its first check. `fs.watch`
@@ -19,18 +20,19 @@ import { createFolderWith } from '../../grader/handed-in.ts';
 function startWatching(t: Test, script = 'raft.py') {
   const folder = createFolderWith({ 'raft.py': 'first' });
   const watchers: EventEmitter[] = [];
-  mock.timers.enable({ apis: ['setTimeout'] });
-  mock.method(fs, 'watch', (_: string, onChange: () => void) => {
-    const watcher = Object.assign(new EventEmitter(), { close() {} });
-    watcher.on('change', onChange);
-    watchers.push(watcher);
-    return watcher;
-  });
   const stop = new AbortController();
   t.teardown(() => {
     stop.abort();
     mock.reset();
   });
+  // The fake clock comes after `mockFs`, and goes before it, or it would leak into our imports.
+  mockFs(t, 'watch', (_: string, onChange: () => void) => {
+    const watcher = Object.assign(new EventEmitter(), { close() {} });
+    watcher.on('change', onChange);
+    watchers.push(watcher);
+    return watcher;
+  });
+  mock.timers.enable({ apis: ['setTimeout'] });
 
   const listFolders = () =>
     listScriptInputFolders([join(folder, script)]).filter((each) => each.startsWith(folder));

@@ -10,6 +10,7 @@ import { longTest } from '../../../tiers.ts';
 import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith } from '../handed-in.ts';
+import { mockFs } from '../../../mock-fs.ts';
 
 const code = 'export const version = 1;';
 
@@ -91,7 +92,7 @@ test('a full disk stops the grading, with the advice to free space and continue'
   t.match(onThread, advice, 'while a thread saves a run');
 
   const { renameSync } = fs;
-  const { restore } = t.capture(fs, 'renameSync', (from, to) => {
+  const restore = mockFs(t, 'renameSync', (from, to) => {
     if (to.endsWith('ada.html')) throw new Error(message);
     renameSync(from, to);
   });

@@ -29,6 +29,7 @@ import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';
+import { mockFs } from '../../../mock-fs.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 /**
@@ -121,25 +122,25 @@ const createCourse = () =>
  * Runs a grading as if its process were killed after it has renamed or deleted `maxChanges` files:
  * from then on, both operations throw. Returns false if the grading finished before that.
  */
-async function killAfterChanges(maxChanges, runGrading) {
+async function killAfterChanges(t, maxChanges, runGrading) {
   let changesLeft = maxChanges;
   const isKilled = () => changesLeft < 0;
 
-  const realFunctions = { renameSync: fs.renameSync, rmSync: fs.rmSync };
-  for (const [name, realFunction] of Object.entries(realFunctions)) {
-    fs[name] = (path, argument) => {
+  const restorers = ['renameSync', 'rmSync'].map((name) => {
+    const realFunction = fs[name];
+    return mockFs(t, name, (path, argument) => {
       if (existsSync(path)) changesLeft--;
       if (isKilled()) throw new Error('killed');
       realFunction(path, argument);
-    };
-  }
+    });
+  });
 
   try {
     await runGrading();
   } catch (error) {
     if (!isKilled()) throw error;
   } finally {
-    Object.assign(fs, realFunctions);
+    for (const restore of restorers) restore();
   }
   return isKilled();
 }
@@ -287,7 +288,7 @@ longTest(
         };
 
         // If that grading is killed, the teacher runs it again.
-        const wasKilled = await killAfterChanges(random.between(0, 30), continueGrading);
+        const wasKilled = await killAfterChanges(t, random.between(0, 30), continueGrading);
         outcomes.add(wasKilled ? 'killed' : 'finished');
         if (wasKilled) {
           t.ok(
@@ -403,7 +404,7 @@ longTest(
 
         // Continuing gives the same rows, even if it is killed once. It also keeps the row of a
         // student who has no work in the list.
-        await killAfterChanges(random.between(0, 15), () => grade(paths, out, '--continue'));
+        await killAfterChanges(t, random.between(0, 15), () => grade(paths, out, '--continue'));
         await grade(paths, out, '--continue');
 
         const continuedRows = readGradedRows(out);
@@ -463,7 +464,7 @@ test("a teacher's edits of results are kept under new names, and their own files
   // The teacher edits three results. The next grading is killed after it has moved the page aside.
   const editedNames = ['summary.csv', 'canvas.csv', `${ada}.html`];
   for (const name of editedNames) appendFileSync(join(out, name), 'Mine');
-  const wasKilled = await killAfterChanges(6, () => gradeInto(out));
+  const wasKilled = await killAfterChanges(t, 6, () => gradeInto(out));
   t.ok(wasKilled, 'the grading makes more than 6 changes');
   t.ok(existsSync(join(out, `${ada}-previous-1.html`)), 'it is moved before the interruption');
 

@@ -2,9 +2,7 @@
 // become a grade, but an exceeded budget must. The programs here kill themselves in place of the
 // system, and the free space is faked.
 
-import fs from 'node:fs';
 import { join } from 'node:path';
-import { mock } from 'node:test';
 import test from 'tape';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../../apps/grader/grade.ts';
@@ -17,6 +15,7 @@ import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { createFolderWith } from '../handed-in.ts';
+import { mockFs } from '../../../mock-fs.ts';
 
 const [elect] = milestones;
 const needsLinux = { skip: process.platform !== 'linux' || !isCommandInstalled('python3') };
@@ -47,8 +46,7 @@ async function grade(commands, files = {}) {
 
 function fakeFreeMegabytes(t, megabytes) {
   const stats = { bsize: 2 ** 20, blocks: 5000, bfree: megabytes, bavail: megabytes, files: 0 };
-  const fake = mock.method(fs, 'statfsSync', () => stats);
-  t.teardown(() => fake.mock.restore());
+  mockFs(t, 'statfsSync', () => stats);
 }
 
 test('a correct program that is killed once in a step keeps its points', needsLinux, async (t) => {

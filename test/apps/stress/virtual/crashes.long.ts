@@ -207,7 +207,7 @@ test(
     const child = spawn('sleep', ['600'], { detached: true, stdio: 'inherit' });
     folder.guardGroup(child.pid);
     console.log(folder.path);`;
-    const parent = spawn(process.execPath, [...process.execArgv, '-e', script], {
+    const parent = spawn(process.execPath, ['-e', script], {
       cwd: packageRoot,
       stdio: ['ignore', 'pipe', 'inherit'],
     });

@@ -186,10 +186,10 @@ test('stopping a relayed program that hangs kills it and its children', async (t
 test('a hanging program and its children are killed if the thread that waits for it ends', async (t) => {
   // `watch` terminates its grading thread like this when the student saves a file.
   const requireCode = (file: string) =>
-    `require(${JSON.stringify(join(packageRoot, 'dist/lib/grader/child-process', file))})`;
+    `require(${JSON.stringify(join(packageRoot, 'lib/grader/child-process', file))})`;
   const thread = new Worker(
-    `const start = (launch) => new (${requireCode('relayed-pipes.js')}.RelayedPipes)(launch);
-    new (${requireCode('process.js')}.ProgramProcess)(${JSON.stringify(writeProgram(hangingCode))}, start).ask('silent', 600);`,
+    `const start = (launch) => new (${requireCode('relayed-pipes.ts')}.RelayedPipes)(launch);
+    new (${requireCode('process.ts')}.ProgramProcess)(${JSON.stringify(writeProgram(hangingCode))}, start).ask('silent', 600);`,
     { eval: true, execArgv: [] },
   );
   await once(thread, 'online');

@@ -9,9 +9,9 @@ import { packageRoot } from '../../../../lib/files/root.ts';
  * `tests` can use `test`, and the functions of `underTest`.
  */
 export function tapOf(node: string, tests: string): string {
-  const script = `const { underTest } = require('./bin/api.js');
-    const { startSuiteInTape } = require('./dist/lib/grader/tape/run-suite.js');
-    const { assignmentNamed } = require('./dist/chapters/teaching/assignments.js');
+  const script = `const { underTest } = require('raft-notebook');
+    const { startSuiteInTape } = require('./lib/grader/tape/run-suite.ts');
+    const { assignmentNamed } = require('./chapters/teaching/assignments.ts');
     const voting = assignmentNamed('03-voting');
     const ours = voting.node;
     const suite = (test) => {

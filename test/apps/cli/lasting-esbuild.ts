@@ -2,6 +2,6 @@
 // folder in which it was loaded, and a test's temporary folder may be deleted by then.
 
 const { cwd } = process;
-process.cwd = () => __dirname;
-require('esbuild');
+process.cwd = () => import.meta.dirname;
+await import('esbuild');
 process.cwd = cwd;
