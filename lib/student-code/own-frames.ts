@@ -32,7 +32,7 @@ export function selectFramesInFolder(
  * Matches our own files, from the package's root. `chapters/03-voting/exercise.ts` doesn't match,
  * because in a checkout, the student edits the exercises in place.
  */
-const notebookPath = /^(dist|lib|api|chapters(?!.*exercise\.ts$))[\\/]/;
+const notebookPath = /^(dist|lib|apps|chapters(?!.*exercise\.ts$))[\\/]/;
 
 /** Wraps a node that runs in this process, so that its errors say where they were thrown. */
 export function withErrorLocations(node: RaftNode): RaftNode {

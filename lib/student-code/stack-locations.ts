@@ -81,7 +81,26 @@ const matchFrames = (text: string, pattern: RegExp): SourceLocation[] =>
 
 /** Parses the frames of Node.js, such as `at step (/raft.js:7:12)`, the innermost first. */
 export const parseJavaScriptFrames = (stack: string): SourceLocation[] =>
-  matchFrames(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
+  matchFrames(stack, /^\s+at (?:.*? \()?(.+?):(\d+):\d+\)?$/gm).map(({ file, line }) => ({
+    file: toFramePath(file),
+    line,
+  }));
+
+/**
+ * The frame of an ES module has a URL, such as `file:///my%20raft.js` or `file:///C:/raft.js`. This
+ * file also runs in a browser, so it can't use `fileURLToPath`.
+ */
+function toFramePath(file: string): string {
+  if (!file.startsWith('file://')) return file;
+
+  const path = file.replace(/^file:\/\/(\/(?=[A-Za-z]:))?/, '');
+  try {
+    return decodeURIComponent(path);
+  } catch {
+    // A program may print any text that looks like a frame.
+    return path;
+  }
+}
 
 interface CrashReport {
   /** The line that says what went wrong. */

@@ -4,7 +4,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { selectFramesInFolder } from '../../../lib/student-code/own-frames.ts';
-import { parseCrash } from '../../../lib/student-code/stack-locations.ts';
+import { parseCrash, parseJavaScriptFrames } from '../../../lib/student-code/stack-locations.ts';
 import { createFolderWith } from '../../apps/grader/handed-in.ts';
 
 /** The submission. A stack frame counts as the student's only if its file is in here. */
@@ -67,5 +67,17 @@ test('an exception of Java that has a cause gets the message and the line of tha
     'java.lang.NullPointerException',
     { file: join('src/main/java/raft/Log.java'), line: 9 },
   ]);
+  t.end();
+});
+
+test("the URL in an ES module's stack frame becomes a path", (t) => {
+  const stack = `Error: no entry
+    at step (file:///my%20raft/log.ts:7:12)
+    at file:///C:/raft/node.ts:8:1
+    at init (/100%/raft.cjs:9:1)`;
+
+  const files = parseJavaScriptFrames(stack).map(({ file }) => file);
+
+  t.deepEqual(files, ['/my raft/log.ts', 'C:/raft/node.ts', '/100%/raft.cjs']);
   t.end();
 });
