@@ -242,3 +242,11 @@ test('a stored trace shows that a field is cleared only if it is set to null', (
   t.ok(isInStoredTrace(setHintTo(null)), 'set to null');
   t.end();
 });
+
+test("the package's index and a class's own file export the same class", async (t) => {
+  const fromIndex = await import('raft-notebook');
+  const fromFile = await import('raft-notebook/lib/node/log.ts');
+
+  t.equal(fromIndex.Log, fromFile.Log);
+  t.equal(fromIndex.Log.empty.lastIndex, 0);
+});
