@@ -2,7 +2,7 @@
 // built. The tiers are `test` (quick), `long` (CI), and `nightly`, and each includes the quicker
 // ones. tools/test.ts sets the tier. A file that is run by itself gets `long`.
 
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -27,9 +27,9 @@ export const inThisPart = <T>(cases: readonly T[]): T[] =>
 
 /** Stands in for the folder that `npm test` provides, if a test file is run by itself. */
 function createOwnFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-tests-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  return folder;
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'raft-tests-'));
+  process.once('exit', folder.remove);
+  return folder.path;
 }
 
 /**

@@ -4,7 +4,7 @@
 // that they survive a rewording.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
@@ -21,15 +21,11 @@ import { forgetfulVoterSource } from '../test/grading-guide.ts';
 const failureExitCode = 1;
 
 export async function generateSampleFiles(): Promise<GeneratedFiles> {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-samples-'));
-  try {
-    return new Map([
-      ['README.md', await rewriteReadme(readPackageFile('README.md'), folder)],
-      ['docs/grading.md', rewriteGuide(readPackageFile('docs/grading.md'), folder)],
-    ]);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-samples-'));
+  return new Map([
+    ['README.md', await rewriteReadme(readPackageFile('README.md'), folder.path)],
+    ['docs/grading.md', rewriteGuide(readPackageFile('docs/grading.md'), folder.path)],
+  ]);
 }
 
 async function rewriteReadme(page: string, folder: string): Promise<string> {

@@ -4,8 +4,8 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import Ajv2020 from 'ajv/dist/2020.js';
-import standaloneCode from 'ajv/dist/standalone/index.js';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import standalone from 'ajv/dist/standalone/index.js';
 import { compile } from 'json-schema-to-typescript';
 import { format } from 'oxfmt';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
@@ -66,7 +66,7 @@ function generateValidatorsSource(): string {
   });
   ajv.addSchema([definition('TraceHeader'), definition('TraceStep')]);
 
-  const code = standaloneCode(ajv, {
+  const code = standalone.default(ajv, {
     validateHeader: 'TraceHeader',
     validateStep: 'TraceStep',
   });

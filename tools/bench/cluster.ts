@@ -4,9 +4,8 @@
 
 import type { ChildProcess } from 'node:child_process';
 import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Client } from '../../apps/database/client.ts';
@@ -15,7 +14,7 @@ import { maxStoreBytes } from '../../apps/database/store.ts';
 import { packageRoot } from '../../lib/files/root.ts';
 import { readCheckout } from './checkout.ts';
 import { withDatabase } from './database.ts';
-import { inScratchFolder } from './support.ts';
+import { createScratchFolder } from './support.ts';
 
 const nodes = ['A', 'B', 'C'];
 const loadDurationMs = 5000;
@@ -80,23 +79,28 @@ async function measureWrites({ put, port }: WriteTarget, clients: number): Promi
 }
 
 /** Starts three nodes of our database, calls `use` with their leader, and cleans up. */
-const withDatabaseCluster = <T>(
+async function withDatabaseCluster<T>(
   use: (target: WriteTarget, processes: ClusterProcesses) => Promise<T>,
-): Promise<T> =>
-  inScratchFolder((data) =>
-    withDatabase(data, readCheckout(packageRoot), nodes.length, async (processes) => {
+): Promise<T> {
+  using data = createScratchFolder();
+  return await withDatabase(
+    data.path,
+    readCheckout(packageRoot),
+    nodes.length,
+    async (processes) => {
       const { id } = await processes.leader();
       const port = processes.cluster.nodes[id]?.clients.port ?? 0;
       const put = (key: string, value: string) => ({ method: 'PUT', path: `/${key}`, body: value });
       return use({ port, put }, processes);
-    }),
+    },
   );
+}
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 /** Starts three nodes of etcd, calls `use` with their leader, and cleans up. */
 async function withEtcdCluster<T>(use: (target: WriteTarget) => Promise<T>): Promise<T> {
-  const dataFolder = mkdtempSync(join(tmpdir(), 'bench-'));
+  using data = createScratchFolder();
   const firstClientPort = 17_000;
   const firstPeerPort = 17_100;
   const peerUrlAt = (position: number) => `http://localhost:${firstPeerPort + position}`;
@@ -106,7 +110,7 @@ async function withEtcdCluster<T>(use: (target: WriteTarget) => Promise<T>): Pro
     const clientUrl = `http://localhost:${firstClientPort + position}`;
     const flags = {
       name: id,
-      'data-dir': join(dataFolder, id),
+      'data-dir': join(data.path, id),
       'listen-client-urls': clientUrl,
       'advertise-client-urls': clientUrl,
       'listen-peer-urls': peerUrlAt(position),
@@ -129,7 +133,6 @@ async function withEtcdCluster<T>(use: (target: WriteTarget) => Promise<T>): Pro
   } finally {
     for (const child of children) child.kill('SIGKILL');
     await setTimeout(200);
-    rmSync(dataFolder, { recursive: true });
   }
 }
 

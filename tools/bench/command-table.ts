@@ -13,7 +13,7 @@ import type { CommandInput, CommandRow } from './commands.ts';
 import type { ProcessCost } from './process.ts';
 import { measureProcess } from './process.ts';
 import { measureServer } from './servers.ts';
-import { inScratchFolder, median } from './support.ts';
+import { createScratchFolder, median } from './support.ts';
 
 type Cost = Pick<ProcessCost, 'seconds' | 'megabytes'>;
 
@@ -67,29 +67,31 @@ function assertToolsInstalled({ name, needs = [] }: CommandRow): void {
   );
 }
 
-const measureRound = (row: CommandRow, checkout: Checkout): Promise<Round> =>
-  inScratchFolder(async (folder) => {
-    // The first command in a checkout compiles what has changed, which is not to be measured.
-    await measureProcess([checkout.bin, '--version'], folder, 0);
-    await row.prepare?.(folder, checkout);
+async function measureRound(row: CommandRow, checkout: Checkout): Promise<Round> {
+  using scratch = createScratchFolder();
+  const folder = scratch.path;
 
-    async function measure(input: CommandInput): Promise<Cost> {
-      const args = buildNodeArgs(input, checkout);
-      if (row.findRequest) return measureServer(args, folder, row.findRequest);
+  // Up to 0.15.0, the first command in a checkout compiles it, which is not to be measured.
+  await measureProcess([checkout.bin, '--version'], folder, 0);
+  await row.prepare?.(folder, checkout);
 
-      const cost = await measureProcess(args, folder, input.exitCode ?? 0);
-      if (input.prints && !input.prints.test(cost.stdout)) {
-        throw new Error(
-          `The output of \`node ${args.join(' ')}\` does not match ${input.prints}:\n${cost.stdout}`,
-        );
-      }
-      return cost;
+  async function measure(input: CommandInput): Promise<Cost> {
+    const args = buildNodeArgs(input, checkout);
+    if (row.findRequest) return measureServer(args, folder, row.findRequest);
+
+    const cost = await measureProcess(args, folder, input.exitCode ?? 0);
+    if (input.prints && !input.prints.test(cost.stdout)) {
+      throw new Error(
+        `The output of \`node ${args.join(' ')}\` does not match ${input.prints}:\n${cost.stdout}`,
+      );
     }
+    return cost;
+  }
 
-    if (row.warmsUp) await measure(row.small);
-    const large = await measure(row.large);
-    return { large, small: await measure(row.small) };
-  });
+  if (row.warmsUp) await measure(row.small);
+  const large = await measure(row.large);
+  return { large, small: await measure(row.small) };
+}
 
 export const listArgs = ({ args }: CommandInput): readonly string[] =>
   typeof args === 'string' ? args.split(' ') : args;

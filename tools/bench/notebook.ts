@@ -12,7 +12,7 @@ import { startBrowser } from '../browser.ts';
 import { buildReferenceRuleSource } from '../../apps/generate/exercises/exercises.ts';
 import { serveSiteFolder } from '../../apps/cli/notebook.ts';
 import { buildSite } from '../../apps/website/html/site.ts';
-import { inScratchFolder, median } from './support.ts';
+import { createScratchFolder, median } from './support.ts';
 
 const rounds = 9;
 
@@ -36,8 +36,10 @@ const printRow = (label: string, value: number, unit: string) =>
   console.log(`  ${label.padEnd(48)} ${value.toFixed(value < 10 ? 1 : 0)} ${unit}`);
 
 /** With `otherCheckout`, this also builds that checkout's website, and compares the scripts. */
-export const benchNotebook = (otherCheckout?: string): Promise<void> =>
-  inScratchFolder((folder) => buildAndMeasureSite(folder, otherCheckout));
+export async function benchNotebook(otherCheckout?: string): Promise<void> {
+  using folder = createScratchFolder();
+  await buildAndMeasureSite(folder.path, otherCheckout);
+}
 
 /** Adds up the compressed scripts that each lesson fetches until its network is idle, in kB. */
 async function measureScripts(browser: Browser, folder: string): Promise<Map<string, number>> {
@@ -62,14 +64,15 @@ async function measureScripts(browser: Browser, folder: string): Promise<Map<str
 }
 
 /** Builds the website with the checkout's own code, in a folder outside of the checkout. */
-const measureScriptsOfCheckout = (browser: Browser, checkout: string) =>
-  inScratchFolder((folder) => {
-    const script = "require('./apps/website/html/site.ts').buildSite(process.argv[1])";
-    execFileSync(process.execPath, ['--import', 'tsx', '--eval', script, folder], {
-      cwd: checkout,
-    });
-    return measureScripts(browser, folder);
+async function measureScriptsOfCheckout(browser: Browser, checkout: string) {
+  using folder = createScratchFolder();
+  const script = "require('./apps/website/html/site.ts').buildSite(process.argv[1])";
+  // Up to 0.15.0, a checkout's sources need tsx.
+  execFileSync(process.execPath, ['--import', 'tsx', '--eval', script, folder.path], {
+    cwd: checkout,
   });
+  return await measureScripts(browser, folder.path);
+}
 
 async function printScriptSizes(
   browser: Browser,

@@ -13,7 +13,7 @@ import { bugFile, exerciseFile } from '../../lib/chapter/files.ts';
 import { writeExercise } from '../../test/chapters/attacks/student.ts';
 import { studentOf } from '../../test/chapters/attacks/student-of.ts';
 import { userEnv } from './process.ts';
-import { inScratchFolder, median } from './support.ts';
+import { createScratchFolder, median } from './support.ts';
 
 const bin = join(packageRoot, 'bin/raft-notebook.js');
 
@@ -36,63 +36,57 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
   const printRow = (label: string, seconds: number) =>
     console.log(`  ${label.padEnd(24)} ${seconds.toFixed(2)} s`);
 
-  await inScratchFolder(async (folder) => {
-    const project = join(folder, 'project');
-    // The project is never installed, so it needs no tarball.
-    execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env: userEnv });
+  using scratch = createScratchFolder();
+  const folder = scratch.path;
+  const project = join(folder, 'project');
+  // The project is never installed, so it needs no tarball.
+  execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env: userEnv });
 
-    console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
-    for (const number of isShort ? [3] : [...bugChapters, 12, 13]) {
-      const chapter = parseChapterArgument(String(number));
-      const file = exerciseFile(chapter);
-      // A test fixture fills the gaps as a student would who has learned from no attack yet.
-      const student = await studentOf(chapter);
-      const hasLearned = () => false;
-      writeFileSync(join(project, file), writeExercise(chapter, student(hasLearned)));
-      printRow(
-        chapter.name,
-        await measureSecondsAfterSave(
-          project,
-          [String(number)],
-          file,
-          outputPatterns.attack,
-          saves,
-        ),
-      );
-    }
-
-    console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
-    const bugSeconds: number[] = [];
-    for (const number of bugChapters) {
-      const chapter = parseChapterArgument(String(number));
-      const args = [String(number), '--bug'];
-      const seconds = await measureSecondsAfterSave(
-        project,
-        args,
-        bugFile(chapter),
-        outputPatterns.failure,
-        saves,
-      );
-      printRow(chapter.name, seconds);
-      bugSeconds.push(seconds);
-    }
-    printRow('median', median(bugSeconds));
-
-    console.log('\nFrom a save to "No problems so far" for a correct exercise:');
-    const chapter = parseChapterArgument(String(correctChapter));
+  console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
+  for (const number of isShort ? [3] : [...bugChapters, 12, 13]) {
+    const chapter = parseChapterArgument(String(number));
     const file = exerciseFile(chapter);
-    writeFileSync(join(project, file), readMergedSolution(chapter));
+    // A test fixture fills the gaps as a student would who has learned from no attack yet.
+    const student = await studentOf(chapter);
+    const hasLearned = () => false;
+    writeFileSync(join(project, file), writeExercise(chapter, student(hasLearned)));
     printRow(
       chapter.name,
-      await measureSecondsAfterSave(
-        project,
-        [String(correctChapter)],
-        file,
-        outputPatterns.nothingWrong,
-        saves,
-      ),
+      await measureSecondsAfterSave(project, [String(number)], file, outputPatterns.attack, saves),
     );
-  });
+  }
+
+  console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
+  const bugSeconds: number[] = [];
+  for (const number of bugChapters) {
+    const chapter = parseChapterArgument(String(number));
+    const args = [String(number), '--bug'];
+    const seconds = await measureSecondsAfterSave(
+      project,
+      args,
+      bugFile(chapter),
+      outputPatterns.failure,
+      saves,
+    );
+    printRow(chapter.name, seconds);
+    bugSeconds.push(seconds);
+  }
+  printRow('median', median(bugSeconds));
+
+  console.log('\nFrom a save to "No problems so far" for a correct exercise:');
+  const chapter = parseChapterArgument(String(correctChapter));
+  const file = exerciseFile(chapter);
+  writeFileSync(join(project, file), readMergedSolution(chapter));
+  printRow(
+    chapter.name,
+    await measureSecondsAfterSave(
+      project,
+      [String(correctChapter)],
+      file,
+      outputPatterns.nothingWrong,
+      saves,
+    ),
+  );
 }
 
 /**

@@ -5,7 +5,7 @@ import test from 'tape';
 import { benchCommands } from '../../../tools/bench/command-table.ts';
 import { writeFiles } from '../../../tools/bench/inputs.ts';
 import { measureServer } from '../../../tools/bench/servers.ts';
-import { inScratchFolder } from '../../../tools/bench/support.ts';
+import { createScratchFolder } from '../../../tools/bench/support.ts';
 
 const version = { label: 'its version', args: '--version' };
 const row = { name: 'version', title: 'a command', small: version, large: version };
@@ -16,24 +16,25 @@ const messageOf = (work: Promise<unknown>) =>
     (error) => error.message,
   );
 
-test('a comparison has ratios for the rows that the other version has, and blanks for newer rows', (t) =>
-  inScratchFolder(async (path) => {
-    writeFiles(path, { 'empty.js': '' });
-    const other = { path, bin: join(path, 'empty.js'), version: '0.9.0' };
-    const rows = [row, { ...row, since: '0.9.0' }, { ...row, since: '0.15.0' }];
-    const lines = [];
+test('a comparison has ratios for the rows that the other version has, and blanks for newer rows', async (t) => {
+  using folder = createScratchFolder();
+  const { path } = folder;
+  writeFiles(path, { 'empty.js': '' });
+  const other = { path, bin: join(path, 'empty.js'), version: '0.9.0' };
+  const rows = [row, { ...row, since: '0.9.0' }, { ...row, since: '0.15.0' }];
+  const lines = [];
 
-    await benchCommands(rows, { other, print: (line) => lines.push(line) });
+  await benchCommands(rows, { other, print: (line) => lines.push(line) });
 
-    const [, headings, , always, sameVersion, newer] = lines;
-    // "| 4.20 of 0.042 s | 4.31 of 0.041 s |"
-    const twoRatios = /(\| \d+\.\d\d of [\d.]+\ss ){2}\|$/;
-    t.ok(headings.endsWith('| small, ratio to 0.9.0 | large, ratio to 0.9.0 |'), headings);
-    t.match(always, twoRatios);
-    t.match(sameVersion, twoRatios);
-    t.ok(newer.endsWith('|  |  |'), newer);
-    t.equal(newer.split('|').length, headings.split('|').length);
-  }));
+  const [, headings, , always, sameVersion, newer] = lines;
+  // "| 4.20 of 0.042 s | 4.31 of 0.041 s |"
+  const twoRatios = /(\| \d+\.\d\d of [\d.]+\ss ){2}\|$/;
+  t.ok(headings.endsWith('| small, ratio to 0.9.0 | large, ratio to 0.9.0 |'), headings);
+  t.match(always, twoRatios);
+  t.match(sameVersion, twoRatios);
+  t.ok(newer.endsWith('|  |  |'), newer);
+  t.equal(newer.split('|').length, headings.split('|').length);
+});
 
 test('a wrong exit code, wrong output, or a missing program stops the benchmark, and prints no row', async (t) => {
   const cases = [

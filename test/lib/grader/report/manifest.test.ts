@@ -2,7 +2,7 @@
 // These tests read manifests, and use them to turn test results into points.
 
 import test from 'tape';
-import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../../lib/grader/report/report.ts';
 import {
   formatTestName,
   validatePointsManifest,

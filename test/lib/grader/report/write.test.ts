@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope.ts';
 import { writeAtomically } from '../../../../lib/trace/files.ts';
-import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
+import type { UnscoredResult } from '../../../../lib/grader/report/report.ts';
 import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
