@@ -2,14 +2,15 @@
 // images can be listed or rewritten.
 
 import GithubSlugger from 'github-slugger';
+import type { MarkdownIt as MarkdownParser, Token } from 'markdown-it';
 import MarkdownIt from 'markdown-it';
 
-export type MarkdownToken = MarkdownIt.Token;
+export type MarkdownToken = Token;
 
 /** Returns a block of code as HTML, or '' to leave the block to markdown-it, without colors. */
 type Highlight = (text: string, language: string) => string;
 
-export function createMarkdownParser(highlight: Highlight = () => ''): MarkdownIt.MarkdownIt {
+export function createMarkdownParser(highlight: Highlight = () => ''): MarkdownParser {
   const markdown = new MarkdownIt({ html: true, highlight });
   markdown.core.ruler.push('github-anchors', ({ tokens }) => addAnchors(tokens));
   return markdown;

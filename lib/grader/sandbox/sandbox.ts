@@ -5,7 +5,7 @@
 // nothing, a node that restarts knows only its disk, and nothing outlives a step but the state that
 // it returns.
 
-import releaseBuild from '@jitl/quickjs-wasmfile-release-sync';
+import importedBuild from '@jitl/quickjs-wasmfile-release-sync';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
 import { newQuickJSWASMModuleFromVariant, newVariant } from 'quickjs-emscripten-core';
 import type { NodeId } from '../../node/contract.ts';
@@ -75,6 +75,10 @@ type CallResult = ReturnType<QuickJSContext['callFunction']>;
 
 /** Gets each line that a node logs to the console. `node` is undefined while the program loads. */
 export type PrintListener = (line: string, node: NodeId | undefined) => void;
+
+// The package has an ES module, but its types describe its CommonJS file, whose default export is
+// nested one level deeper.
+const releaseBuild = 'default' in importedBuild ? importedBuild.default : importedBuild;
 
 /**
  * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but
