@@ -2,6 +2,18 @@
 // not push a student's step over its time limit. This file also runs in a browser, so it imports
 // nothing from Node.js.
 
+/** In microseconds. */
+interface CpuUsage {
+  readonly user: number;
+  readonly system: number;
+}
+
+/** What we use of Node's `process`, whose types the browser's code can't see. */
+declare const process: {
+  getBuiltinModule(name: 'node:fs'): { readFileSync(path: string, encoding: 'utf8'): string };
+  threadCpuUsage(): CpuUsage;
+};
+
 /** Linux counts CPU time in hundredths of a second. */
 const tickMs = 10;
 
@@ -28,7 +40,7 @@ export function parseStatCpuMs(stat: string): number {
   return (Number(fields[11]) + Number(fields[12])) * tickMs;
 }
 
-export const totalCpuMs = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
+export const totalCpuMs = ({ user, system }: CpuUsage): number => (user + system) / 1000;
 
 function readCurrentCpuMs(): number {
   // A browser has only the wall clock.
