@@ -53,9 +53,7 @@ export class LaterTermLookup {
 }
 
 function addFact(lists: Map<string, IndexedFact[]>, member: string, fact: ServerLogFact): void {
-  const list = lists.get(member) ?? [];
-  list.push({ fact, earliest: fact });
-  lists.set(member, list);
+  lists.getOrInsert(member, []).push({ fact, earliest: fact });
 }
 
 /** Walks backward, and carries along the earliest fact so far. A fact without a time loses. */

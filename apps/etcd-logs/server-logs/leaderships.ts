@@ -90,11 +90,8 @@ export function findLoggedLeaderships(facts: readonly ServerLogFact[]): LoggedLe
  */
 function groupFactsByTerm(facts: readonly ServerLogFact[]) {
   const factsByTerm = new Map<number, ServerLogFact[]>();
-  const addToTerm = (term: number, fact: ServerLogFact) => {
-    const list = factsByTerm.get(term) ?? [];
-    list.push(fact);
-    factsByTerm.set(term, list);
-  };
+  const addToTerm = (term: number, fact: ServerLogFact) =>
+    factsByTerm.getOrInsert(term, []).push(fact);
   const lostLeaders: TermLeader[] = [];
   /** By member: the last line in which it followed a leader. */
   const lastFollowed = new Map<string, ServerLogFact>();

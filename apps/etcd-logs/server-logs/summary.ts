@@ -252,9 +252,7 @@ function memberSection(
   missing: readonly string[],
 ): SummarySection {
   const files = new Map<string, Set<string>>();
-  for (const { node, file } of facts) {
-    files.set(node, (files.get(node) ?? new Set<string>()).add(file));
-  }
+  for (const { node, file } of facts) files.getOrInsert(node, new Set()).add(file);
   return {
     heading: 'Members',
     lines: [

@@ -153,7 +153,7 @@ function describePassingOver(
 
     const reason = explainPassingOver(passed.result, chapter);
     const ending = `in favor of the earlier upload ${formatUpload(counting.upload, uploads)}. ${reason}`;
-    chaptersByEnding.set(ending, [...(chaptersByEnding.get(ending) ?? []), chapter]);
+    chaptersByEnding.getOrInsert(ending, []).push(chapter);
   }
 
   const chapterCount = groupTestsByChapter(judged[0]?.result.report ?? passed.result.report).size;

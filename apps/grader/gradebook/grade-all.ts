@@ -9,7 +9,7 @@
 // 4. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
 // 5. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
 
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
@@ -132,22 +132,18 @@ async function assertSomeUploadStarts(plan: RegradingPlan, batch: GradingBatch):
   const earlierRows = batch.isContinued ? batch.results.earlierRows : [];
   if (earlierRows.some((row) => row.wasSandboxed && plan.isUpToDate(row))) return;
 
-  const scratchFolder = mkdtempSync(join(tmpdir(), 'raft-start-'));
+  using scratchFolder = mkdtempDisposableSync(join(tmpdir(), 'raft-start-'));
   const uploads = plan.toGrade.flat().flatMap(({ files }) => files ?? []);
   const openers = uploads.map((upload) => async () => {
     try {
-      return (await openUpload(upload, batch, scratchFolder)).submission;
+      return (await openUpload(upload, batch, scratchFolder.path)).submission;
     } catch (error) {
       if (isDiskFull(error)) throw error;
       // If an upload can't be opened, its row will say why.
       return undefined;
     }
   });
-  try {
-    await assertSomeProgramStarts(openers);
-  } finally {
-    rmSync(scratchFolder, { recursive: true, force: true });
-  }
+  await assertSomeProgramStarts(openers);
 }
 
 /** An ungraded row has null for both counts, and must not pass. */

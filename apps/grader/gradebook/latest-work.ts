@@ -6,7 +6,6 @@
 
 import { resolve } from 'node:path';
 import { list } from '../../../lib/trace/format-values.ts';
-import type { StudentUpload } from '../intake/class-download.ts';
 import type { Download } from './downloads.ts';
 import type { GradingSettings } from './fingerprints.ts';
 import type { HandIn } from './hand-ins.ts';
@@ -72,10 +71,7 @@ function groupByStudent(downloads: readonly Download[]): HandIn[][] {
   const groups: HandIn[][] = [];
   for (const download of downloads) {
     // `owner` is the student's ID, or else the name of the upload without its extension.
-    const uploadsByOwner = new Map<string, StudentUpload[]>();
-    for (const upload of download.handedIn) {
-      uploadsByOwner.set(upload.owner, [...(uploadsByOwner.get(upload.owner) ?? []), upload]);
-    }
+    const uploadsByOwner = Map.groupBy(download.handedIn, ({ owner }) => owner);
 
     const groupsFromEarlierDownloads = [...groups];
     for (const submissions of uploadsByOwner.values()) {

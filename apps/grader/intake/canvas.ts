@@ -209,15 +209,15 @@ function findImplausibleRepeats(
   }
 
   const readings = ambiguousFiles.flat();
-  const byUpload = groupBy(readings, ({ key, attachment }) => `${key}/${attachment}`);
-  const byName = groupBy(readings, ({ name }) => name);
-  const byAttachment = groupBy(readings, ({ file, attachment }) => attachment ?? file);
+  const byUpload = Map.groupBy(readings, ({ key, attachment }) => `${key}/${attachment}`);
+  const byName = Map.groupBy(readings, ({ name }) => name);
+  const byAttachment = Map.groupBy(readings, ({ file, attachment }) => attachment ?? file);
   const implausibleGroups = [
     // Two files can't be the same upload.
-    ...byUpload.filter((group) => group.length > 1),
+    ...byUpload.values().filter((group) => group.length > 1),
     // Not everybody is called `team`, and not everybody has handed in attachment 3.
-    ...byName.filter(hasTooManySubmitters),
-    ...byAttachment.filter(hasTooManySubmitters),
+    ...byName.values().filter(hasTooManySubmitters),
+    ...byAttachment.values().filter(hasTooManySubmitters),
   ];
   return new Set(implausibleGroups.flat());
 }
@@ -258,8 +258,8 @@ function findPlausibleUserIds(files: readonly Readings[], isCanvas: boolean): Se
     return fileNameCount === uploads.length;
   }
 
-  const uploadsByUser = groupBy(listCertainReadings(files), ({ id }) => id);
-  const plausibleUploads = uploadsByUser.filter(mayBeOneUser).flat();
+  const uploadsByUser = Map.groupBy(listCertainReadings(files), ({ id }) => id);
+  const plausibleUploads = [...uploadsByUser.values().filter(mayBeOneUser)].flat();
   return new Set(plausibleUploads.map(({ id }) => id));
 }
 
@@ -285,14 +285,4 @@ function createOutlierTest(
 
 function countDistinct<Item>(items: readonly Item[], valueOf: (item: Item) => unknown): number {
   return new Set(items.map(valueOf)).size;
-}
-
-function groupBy(readings: Readings, valueOf: (reading: Reading) => string): Readings[] {
-  const groups = new Map<string, Reading[]>();
-  for (const reading of readings) {
-    const group = groups.get(valueOf(reading));
-    if (group) group.push(reading);
-    else groups.set(valueOf(reading), [reading]);
-  }
-  return [...groups.values()];
 }

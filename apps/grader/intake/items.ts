@@ -163,9 +163,7 @@ export function buildArchiveFolder(
         if (file.item) directItems.push(file.item);
         continue;
       }
-      const siblings = filesBySubfolder.get(subfolder) ?? [];
-      siblings.push(file);
-      filesBySubfolder.set(subfolder, siblings);
+      filesBySubfolder.getOrInsert(subfolder, []).push(file);
     }
 
     const empty: IntakeFolder[] = [];

@@ -86,19 +86,15 @@ export function buildGoroutineStack(goroutine: Goroutine, says: string): Gorouti
  * group comes first.
  */
 function groupByWait(goroutines: readonly Goroutine[]): Goroutine[][] {
-  const groups = new Map<string, Goroutine[]>();
-  for (const each of goroutines.filter(runsStudentCode)) {
-    const key = JSON.stringify([
+  const groups = Map.groupBy(goroutines.filter(runsStudentCode), (each) =>
+    JSON.stringify([
       each.node,
       each.group,
       each.isDead,
       describeGoroutineWait(each),
       trimFrames(each.frames),
-    ]);
-    const group = groups.get(key) ?? [];
-    groups.set(key, group);
-    group.push(each);
-  }
+    ]),
+  );
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }
 

@@ -57,9 +57,8 @@ export function listStuckTestStacks(
       describeGoroutineWait(each),
       studentFramesOf(each),
     ]);
-    const waitSite = waitSites.get(key) ?? [];
-    waitSites.set(key, waitSite);
-    waitSite.push({ ...each, frames: each.frames.filter((frame) => !isTesterFrame(frame)) });
+    const frames = each.frames.filter((frame) => !isTesterFrame(frame));
+    waitSites.getOrInsert(key, []).push({ ...each, frames });
   }
 
   const hasSeveralRaftGroups = new Set(goroutines.flatMap(({ group }) => group ?? [])).size > 1;

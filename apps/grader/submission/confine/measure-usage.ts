@@ -66,9 +66,8 @@ function mapParentsToChildren(): Map<number, RunningProcess[]> {
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const parent = Number(fields[1]);
 
-    const siblings = childrenByParent.get(parent) ?? [];
-    siblings.push({ pid: Number(pid), parent, threads: Number(fields[17]) });
-    childrenByParent.set(parent, siblings);
+    const child = { pid: Number(pid), parent, threads: Number(fields[17]) };
+    childrenByParent.getOrInsert(parent, []).push(child);
   }
   return childrenByParent;
 }
