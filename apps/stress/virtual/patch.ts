@@ -30,7 +30,8 @@ const runtimeRand = /(?<=^\/\/go:linkname \w+ )runtime\.rand$/m;
 const edits: readonly Edit[] = [
   // Each goroutine gets a number, and knows its server.
   ['runtime/runtime2.go', /^\tlabels +unsafe\.Pointer/m, '$&; sim SimLocal'],
-  ['runtime/proc.go', /^\tnewg\.startpc = .*$/m, '$&; simBorn(newg, callergp)'],
+  // The value is `fn.fn`, or `funcValuePC(fn.fn)` since Go 1.28. A comment would swallow our call.
+  ['runtime/proc.go', /^\tnewg\.startpc = [^/\n]+$/m, '$&; simBorn(newg, callergp)'],
   // The goroutine of a timer has no parent, so it belongs to the server that set the timer.
   ['time/sleep.go', /^package time$/m, '$&; import simruntime "runtime"'],
   [

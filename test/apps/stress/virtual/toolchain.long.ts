@@ -3,11 +3,12 @@
 // fails, it must refuse with one sentence that says why. These tests give it a fake `go`.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import test from 'tape';
 import type { Test } from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
+import { writeGoRuntimePatch } from '../../../../apps/stress/virtual/patch.ts';
 import {
   NoVirtualTimeError,
   prepareVirtualToolchain,
@@ -97,6 +98,22 @@ test(
     t.match(refusal, /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/);
   },
 );
+
+test("the patch fits Go 1.28's way to start a goroutine", skipUnlessNewGo, (t) => {
+  const goRoot = scratchFolder(t);
+  for (const folder of ['encoding/gob', 'math/rand', 'os', 'runtime', 'time']) {
+    const source = join(findRealGoRoot(), 'src', folder);
+    cpSync(source, join(goRoot, 'src', folder), { recursive: true, dereference: true });
+  }
+  const line = 'newg.startpc = funcValuePC(fn.fn)';
+  const proc = join(goRoot, 'src/runtime/proc.go');
+  writeFileSync(proc, readFileSync(proc, 'utf8').replace(/newg\.startpc = .*/, line));
+  const patched = scratchFolder(t);
+
+  t.deepEqual(writeGoRuntimePatch(goRoot, patched), { overlay: join(patched, 'overlay.json') });
+  t.ok(readFileSync(join(patched, 'runtime-proc.go'), 'utf8').includes(`${line}; simBorn(`));
+  t.end();
+});
 
 test(
   "if the patched runtime doesn't compile, the refusal has the first error",
