@@ -19,9 +19,8 @@ import { Lookahead } from '../../lib/grader/judge/lookahead.ts';
 import { Precheck } from '../../lib/grader/judge/precheck.ts';
 import type { Solution } from '../../lib/trials/drivers/waiting-run.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
-import type { UnscoredResult } from '../../lib/grader/report/manifest.ts';
 import { assignPoints } from '../../lib/grader/report/manifest.ts';
-import type { Report, Score } from '../../lib/grader/report/report.ts';
+import type { Report, Score, UnscoredResult } from '../../lib/grader/report/report.ts';
 import {
   isPassed,
   markEstimate,

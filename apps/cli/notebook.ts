@@ -6,9 +6,8 @@ import {
   copyFileSync,
   existsSync,
   mkdirSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   readdirSync,
-  rmSync,
   statSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -162,8 +161,8 @@ async function readExcerpt(file: string, namesFile: string | undefined): Promise
 
 /** Puts the website into a temporary folder, which is deleted when the process exits. */
 async function prepareSiteFolder(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+  const { path: folder, remove } = mkdtempDisposableSync(join(tmpdir(), 'raft-notebook-'));
+  process.once('exit', remove);
   process.once('SIGINT', quit).once('SIGTERM', quit);
 
   const isCheckout = existsSync(join(packageRoot, 'apps/website/html/site.ts'));

@@ -348,14 +348,11 @@ function inFlightLines(run: LoadedRun, stop: StepperStop, width: number): string
     return isNew ? applyStyle('changed', `*${text}`) : text;
   };
 
-  const routesByContent = new Map<string, string[]>();
-  for (const record of run.inFlight[stop.step] ?? []) {
-    const content = formatMessage(record.message);
-    routesByContent.set(content, [...(routesByContent.get(content) ?? []), formatRoute(record)]);
-  }
-  if (routesByContent.size === 0) return [applyStyle('quiet', 'nothing')];
+  const inFlight = run.inFlight[stop.step] ?? [];
+  if (inFlight.length === 0) return [applyStyle('quiet', 'nothing')];
 
-  return [...routesByContent].flatMap(([content, routes]) =>
-    wrapBesideLabel('', [content, ...routes].join('  '), width),
+  const recordsByContent = Map.groupBy(inFlight, ({ message }) => formatMessage(message));
+  return [...recordsByContent].flatMap(([content, records]) =>
+    wrapBesideLabel('', [content, ...records.map(formatRoute)].join('  '), width),
   );
 }

@@ -2,7 +2,7 @@
 // student's project with the files of handout-files.ts. It is put together and checked in a
 // temporary folder, so that a refusal leaves nothing behind.
 
-import { cpSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempDisposableSync, readdirSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { listSync } from 'tar';
@@ -39,33 +39,30 @@ export function initHandout(folder: string, chapterFolder: string, from = packag
   // Otherwise `watch` could reject a correct exercise, or call an unfinished one solved.
   assertChapterIsSound(chapter, checkSeed);
 
-  const draft = mkdtempSync(join(tmpdir(), 'raft-handout-'));
-  try {
-    writeMissingFiles(draft, files);
-    requireLoadable(draft, chapter);
+  using draftFolder = mkdtempDisposableSync(join(tmpdir(), 'raft-handout-'));
+  const draft = draftFolder.path;
+  writeMissingFiles(draft, files);
+  requireLoadable(draft, chapter);
 
-    const source = preparePackageSource(draft, from);
-    refusePackedChapters(draft, from);
-    const test = `raft-notebook watch ${parseChapterNumber(chapter.name)} --once`;
-    writeMissingFiles(draft, {
-      ...buildSupportFiles(source, test),
-      ...buildNpmrcFiles(source),
-      ...pnpmSettingsFiles,
-    });
+  const source = preparePackageSource(draft, from);
+  refusePackedChapters(draft, from);
+  const test = `raft-notebook watch ${parseChapterNumber(chapter.name)} --once`;
+  writeMissingFiles(draft, {
+    ...buildSupportFiles(source, test),
+    ...buildNpmrcFiles(source),
+    ...pnpmSettingsFiles,
+  });
 
-    // A path that exists has been packed into the handout, so any other path is missing.
-    if (findExternalPackagePath(draft) !== undefined) {
-      throw new UsageError(
-        `The path ${from} does not exist, so students could not install the handout. Correct \`--from\`, or leave it out.`,
-      );
-    }
+  // A path that exists has been packed into the handout, so any other path is missing.
+  if (findExternalPackagePath(draft) !== undefined) {
+    throw new UsageError(
+      `The path ${from} does not exist, so students could not install the handout. Correct \`--from\`, or leave it out.`,
+    );
+  }
 
-    // Copying the draft as a whole would also copy its permissions, which admit only its owner.
-    for (const name of readdirSync(draft)) {
-      cpSync(join(draft, name), join(folder, name), { recursive: true, force: false });
-    }
-  } finally {
-    rmSync(draft, { recursive: true, force: true });
+  // Copying the draft as a whole would also copy its permissions, which admit only its owner.
+  for (const name of readdirSync(draft)) {
+    cpSync(join(draft, name), join(folder, name), { recursive: true, force: false });
   }
 
   printNextSteps(folder, chapter, sharedHelpers);
