@@ -8,6 +8,8 @@
 // 5. logs.ts answers questions about a set of Raft logs.
 // 6. chapter.ts describes a chapter of your own.
 
+import '#node-version';
+
 export type { Attack } from '../../lib/chapter/attack.ts';
 export { beaten, failsJob } from '../../lib/chapter/attack.ts';
 export type { Property, Violation } from '../../lib/checks/property.ts';

@@ -7,7 +7,7 @@ import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Git's data, the dependencies, and what our commands write. `npm pack` builds dist/ anew. */
+/** Git's data, the dependencies, and what our commands write. The package gets a new dist/. */
 const skippedFolders = [
   '.git',
   'node_modules',

@@ -2,31 +2,15 @@
 // while the checkout stays the same. The cache only saves time: if it is damaged, or can't be read
 // or written, the checkout is packed as if there were none.
 //
-// The cache is a folder with two kinds of files:
-// - FINGERPRINT-CHECKSUM.tgz is a tarball, named for the checkout's state and for its own bytes.
-// - ID.building is the "claim" of a build that is under way, and becomes that build's tarball.
-//
-// Two builds at once delete each other's files in dist/, so either tarball may be incomplete, and
-// neither is kept. The later build finds the earlier one's claim, and deletes it. A build that
-// `init` didn't start, as in `npm install`, has no claim, and empties the cache (bin/prepare.js).
+// The cache is a folder with one file, FINGERPRINT-CHECKSUM.tgz, which is named for the checkout's
+// state and for its own bytes. So nobody takes a file that is still being written.
 
-import { hash, randomUUID } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { hash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** npm never packs node_modules, and `npm ci` empties it. */
 export const tarballCacheFolder = 'node_modules/.cache/raft-notebook-tarball';
-
-const claimEnding = '.building';
 
 interface Packing {
   readonly checkout: string;
@@ -49,27 +33,17 @@ export function reuseOrPack({ checkout, tarball, computeFingerprint, pack }: Pac
     return;
   }
 
-  const claim = join(cache, `${randomUUID()}${claimEnding}`);
-  try {
-    const mayKeep = ignoreFileErrors(() => {
-      // A checkout that we can't write to is not built, but packed with whatever is in its dist/.
-      accessSync(checkout, constants.W_OK);
-      return claimCache(cache, claim);
-    });
-    pack();
+  pack();
 
-    ignoreFileErrors(() => {
-      // The checkout may have been edited during the build.
-      if (!mayKeep || computeFingerprint() !== fingerprint) return;
+  ignoreFileErrors(() => {
+    // The checkout may have been edited during the build.
+    if (computeFingerprint() !== fingerprint) return;
 
-      // Both calls fail if a later build has deleted the claim.
-      const bytes = readFileSync(tarball);
-      writeFileSync(claim, bytes, { flag: 'r+' });
-      renameSync(claim, join(cache, formatCachedName(fingerprint, bytes)));
-    });
-  } finally {
-    ignoreFileErrors(() => rmSync(claim));
-  }
+    const bytes = readFileSync(tarball);
+    rmSync(cache, { recursive: true, force: true });
+    mkdirSync(cache, { recursive: true });
+    writeFileSync(join(cache, formatCachedName(fingerprint, bytes)), bytes);
+  });
 }
 
 function formatCachedName(fingerprint: string, bytes: Buffer): string {
@@ -82,18 +56,6 @@ function readCachedTarball(cache: string, fingerprint: string): Buffer | undefin
 
   const bytes = readFileSync(join(cache, name));
   return name === formatCachedName(fingerprint, bytes) ? bytes : undefined;
-}
-
-/** Leaves only this claim in the cache. Returns false if another build had a claim there. */
-function claimCache(cache: string, claim: string): boolean {
-  mkdirSync(cache, { recursive: true });
-  writeFileSync(claim, '');
-
-  const others = readdirSync(cache)
-    .map((name) => join(cache, name))
-    .filter((path) => path !== claim);
-  for (const path of others) rmSync(path, { recursive: true, force: true });
-  return !others.some((path) => path.endsWith(claimEnding));
 }
 
 /** Returns undefined if the file system refuses the work. */

@@ -1,0 +1,36 @@
+// The last step of `npm pack`. npm can pack only the checkout itself, but the package needs
+// compiled code and another package.json (see build.ts), which would disturb the commands that are
+// running in the checkout. So this script unpacks npm's tarball into a temporary folder, builds the
+// package there, and packs that in its place.
+
+import { execSync } from 'node:child_process';
+import { mkdtempDisposableSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { extractSync } from 'tar';
+import { quoteForShell } from '../lib/terminal/format-command.ts';
+import { buildPackage } from './build.ts';
+
+async function finishTarball(tarball: string): Promise<void> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-notebook-package-'));
+  try {
+    extractSync({ file: tarball, cwd: folder.path, strip: 1 });
+  } finally {
+    // If the build fails, nobody must take the unfinished tarball for the package.
+    rmSync(tarball);
+  }
+
+  await buildPackage(folder.path);
+
+  const destination = quoteForShell(dirname(tarball));
+  execSync(`npm pack --loglevel=error --pack-destination ${destination}`, {
+    cwd: folder.path,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
+}
+
+const { env } = process;
+if (env.npm_config_dry_run !== 'true') {
+  const name = `${env.npm_package_name}-${env.npm_package_version}.tgz`;
+  await finishTarball(resolve(env.INIT_CWD ?? '', env.npm_config_pack_destination ?? '', name));
+}

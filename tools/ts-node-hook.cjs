@@ -1,0 +1,18 @@
+// Makes ts-node compile the files of a checkout. By itself, it compiles only CommonJS, and leaves
+// an ES module to Node.js, which checks no types. Only ts-node loads this file, by tsconfig.json.
+
+const { readFileSync } = require('node:fs');
+const { registerHooks } = require('node:module');
+const { fileURLToPath } = require('node:url');
+
+const tsNode = process[Symbol.for('ts-node.register.instance')];
+
+registerHooks({
+  load(url, context, nextLoad) {
+    if (context.format !== 'module-typescript') return nextLoad(url, context);
+
+    const file = fileURLToPath(url);
+    const source = tsNode.compile(readFileSync(file, 'utf8'), file);
+    return { format: 'module', source, shortCircuit: true };
+  },
+});
