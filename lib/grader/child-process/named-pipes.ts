@@ -8,10 +8,9 @@ import {
   constants,
   fstatSync,
   ftruncateSync,
-  mkdtempSync,
+  mkdtempDisposableSync,
   openSync,
   readSync,
-  rmSync,
   writeSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -63,17 +62,18 @@ function takeDescriptors(): Descriptors {
 }
 
 function openBatch(): Descriptors[] {
-  const tempFolder = mkdtempSync(join(tmpdir(), 'raft-node-'));
+  // The folder is removed on return, but open files outlive their names.
+  using tempFolder = mkdtempDisposableSync(join(tmpdir(), 'raft-node-'));
   const batch = Array.from({ length: programsPerBatch }, (_, number) => ({
-    alive: join(tempFolder, `alive${number}`),
-    input: join(tempFolder, `in${number}`),
-    output: join(tempFolder, `out${number}`),
-    errors: join(tempFolder, `errors${number}`),
+    alive: join(tempFolder.path, `alive${number}`),
+    input: join(tempFolder.path, `in${number}`),
+    output: join(tempFolder.path, `out${number}`),
+    errors: join(tempFolder.path, `errors${number}`),
   }));
   const pipes = batch.flatMap(({ alive, input, output }) => [alive, input, output]);
   execFileSync('mkfifo', pipes);
 
-  const opened = batch.map(({ alive, input, output, errors }) => ({
+  return batch.map(({ alive, input, output, errors }) => ({
     // Opening one end of a named pipe normally blocks until the other end is open. These flags
     // avoid that, and the program's ends then open at once.
     alive: openSync(alive, O_RDWR),
@@ -87,10 +87,6 @@ function openBatch(): Descriptors[] {
       openSync(alive, 'r'),
     ],
   }));
-
-  // Open files outlive their names.
-  rmSync(tempFolder, { recursive: true });
-  return opened;
 }
 
 export class NamedPipes implements Pipes {

@@ -23,8 +23,6 @@ export const withTestNames = (
   names: new Map([...(manifest.names ?? []), ...tests.map(({ id, name }) => [id, name] as const)]),
 });
 
-export type { UnscoredResult };
-
 /**
  * Reads points by chapter and test, such as `{ "03-voting": { "one-vote-a-term": 2 } }`. Throws
  * UsageError for any other shape.

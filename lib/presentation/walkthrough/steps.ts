@@ -187,7 +187,7 @@ function renderUndelivered({ steps }: Trace, from: number, to: number): string[]
     if (effect.type !== 'send') continue;
     if (deliveredIds.has(effect.id) || !isLongMessage(effect.message)) continue;
     const content = formatMessage(effect.message);
-    idsByContent.set(content, [...(idsByContent.get(content) ?? []), formatMessageId(effect.id)]);
+    idsByContent.getOrInsert(content, []).push(formatMessageId(effect.id));
   }
 
   const lines = [...idsByContent].map(
