@@ -75,6 +75,15 @@ export function mistakeAt(file: string, line: number | undefined, problem: strin
   return new UsageError(`${place}: ${problem}`);
 }
 
+/** The stack can't tell this line, because the compiler moves every import to the top. */
+export function mistakeAtImport(file: string, importPath: string, problem: string): UsageError {
+  const text = readSavedText(file);
+  const literal = flattenTree(parseSyntaxTree(text)).find(
+    (each) => each.kind === 'String' && each.text.slice(1, -1) === importPath,
+  );
+  return mistakeAt(file, literal && lineAtOffset(literal.start, text), problem);
+}
+
 /**
  * Calls `action`, which runs the code in an own chapter's folder. If that throws, this throws a
  * UsageError with the innermost place in the folder, or with the place of a DefinitionMistake.

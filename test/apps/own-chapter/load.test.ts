@@ -186,6 +186,13 @@ const mistakes = [
     says: 'There is no file',
   },
   {
+    what: 'a forbidden import below other code',
+    file: 'witness.ts',
+    edit: ['export const forgetCommands', "import './helper.ts';\nexport const forgetCommands"],
+    at: './helper.ts',
+    says: 'it must be a single file',
+  },
+  {
     what: 'a solution in several files',
     file: 'witness.ts',
     edit: ['raft-notebook/chapters/04-replication/replication.ts', './more.ts'],

@@ -471,7 +471,7 @@ longTest("grading a class reports a course's tests, but reveals no hidden one", 
 longTest('a broken installation exits with code 3, and writes no score', (t) => {
   // The installation is broken because only these parts of it are copied.
   const folder = createFolderWith({ '01-roles.ts': solutionText(roles) });
-  for (const part of ['package.json', 'bin', 'apps/cli']) {
+  for (const part of ['package.json', 'bin', 'apps/cli', 'lib/files']) {
     cpSync(join(packageRoot, part), join(folder, part), { recursive: true });
   }
 
