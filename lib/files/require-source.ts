@@ -1,7 +1,8 @@
 // Loads a module of this package at once, and gives the very copy that our own imports get. With a
 // second copy, there would be two classes named `Log`, and `instanceof` would fail.
 
-import { createRequire, registerHooks } from 'node:module';
+// A named import of `registerHooks` would crash Node.js 20 before our check of its version.
+import nodeModule, { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { resolveRuntimeFile } from './root.ts';
 
@@ -31,7 +32,7 @@ function requireThroughImport(file: string): Exports {
   const bridgeUrl = pathToFileURL(bridge).href;
   const source = `export * as imported from ${JSON.stringify(pathToFileURL(file).href)};`;
 
-  const hooks = registerHooks({
+  const hooks = nodeModule.registerHooks({
     resolve: (path, context, next) =>
       path === bridge ? { url: bridgeUrl, shortCircuit: true } : next(path, context),
     load: (url, context, next) =>

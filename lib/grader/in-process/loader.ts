@@ -6,7 +6,8 @@
 // that as a plain function, which is garbage collected like any other. The code keeps its file's
 // name and line numbers. What an import means is up to the caller.
 
-import { createRequire, registerHooks } from 'node:module';
+// A named import of `registerHooks` would crash Node.js 20 before our check of its version.
+import nodeModule, { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
@@ -92,7 +93,7 @@ function toNamespace(exports: unknown): unknown {
 /** Does what `import(path)` would do in `file`. Unlike `require`, that can load any ES module. */
 function importFrom(file: string, path: string, options?: ImportCallOptions): Promise<unknown> {
   const parentURL = pathToFileURL(file).href;
-  const hooks = registerHooks({
+  const hooks = nodeModule.registerHooks({
     resolve: (specifier, context, next) => next(specifier, { ...context, parentURL }),
   });
   let url: string;
