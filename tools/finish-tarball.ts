@@ -12,7 +12,9 @@ import { quoteForShell } from '../lib/terminal/format-command.ts';
 import { buildPackage } from './build.ts';
 
 async function finishTarball(tarball: string): Promise<void> {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-notebook-package-'));
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'raft-notebook-package-'));
+  process.once('exit', folder.remove).once('SIGINT', () => process.exit(130));
+
   try {
     extractSync({ file: tarball, cwd: folder.path, strip: 1 });
   } finally {

@@ -1,10 +1,10 @@
 // `init` reuses a checkout's latest tarball. These tests use a tiny stand-in for a checkout. Most of
 // them also replace `npm pack`, with a function that writes "build 1", "build 2", and so on.
 
-import { execFileSync } from 'node:child_process';
 import {
   appendFileSync,
   chmodSync,
+  existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
@@ -18,7 +18,6 @@ import { dirname, join } from 'node:path';
 import test from 'tape';
 import { computeCheckoutFingerprint } from '../../../../apps/cli/init/checkout-fingerprint.ts';
 import { reuseOrPack, tarballCacheFolder } from '../../../../apps/cli/init/tarball-cache.ts';
-import { readPackageFile } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { runCliIn } from '../command.ts';
@@ -38,7 +37,7 @@ function createCheckout(t) {
   }
 
   write('package.json', '{ "name": "raft-notebook", "version": "1.0.0", "files": ["lib"] }');
-  for (const file of ['lib/log.ts', 'tools/build.js', websiteSource]) write(file, 'old');
+  for (const file of ['lib/log.ts', 'tools/build.ts', websiteSource]) write(file, 'old');
 
   let buildCount = 0;
   /** Returns the text of the tarball that a new project gets. */
@@ -80,7 +79,7 @@ const changes = {
 
 for (const [name, change] of Object.entries(changes)) {
   test(`after ${name}, the checkout is packed again, and only that tarball is kept`, (t) => {
-    for (const file of ['lib/log.ts', 'tools/build.js', websiteSource]) {
+    for (const file of ['lib/log.ts', 'tools/build.ts', websiteSource]) {
       const checkout = createCheckout(t);
       checkout.init();
 
@@ -141,14 +140,14 @@ test('a tarball is not kept if the checkout was edited during its build', (t) =>
 });
 
 test('a failed build leaves nothing in the cache', (t) => {
-  const { init, listCached } = createCheckout(t);
+  const { init, cache } = createCheckout(t);
   const fail = () => {
     throw new Error('npm failed');
   };
 
   t.throws(() => init(fail), /npm failed/);
 
-  t.deepEqual(listCached(), []);
+  t.notOk(existsSync(cache));
   t.end();
 });
 
@@ -185,38 +184,31 @@ test('a read-only cache is used until the checkout changes', (t) => {
   t.end();
 });
 
-test('of two builds that overlap, each serves its own project, and neither is kept', (t) => {
-  const { init } = createCheckout(t);
+test('of two builds that overlap, each serves its own project, and one is kept', (t) => {
+  const { init, listCached } = createCheckout(t);
 
   const first = init(() => t.equal(init(), 'build 2'));
 
   t.equal(first, 'build 1');
-  t.deepEqual([init(), init()], ['build 3', 'build 3']);
+  t.deepEqual([init(), listCached().length], ['build 1', 1]);
   t.end();
 });
 
-/** Gives the checkout our real script for `prepare`, with nothing to build. */
-function addPrepareScript({ write }) {
-  write('bin/prepare.js', readPackageFile('bin/prepare.js'));
-  for (const file of ['bin/node-version.js', 'bin/refresh.js', 'tools/build.js']) write(file, '');
-}
+longTest('if `npm pack` fails after it has written a tarball, the project gets none', (t) => {
+  const { folder, pathOf, write } = createCheckout(t);
+  const manifest = JSON.parse(readFileSync(pathOf('package.json'), 'utf8'));
+  write('package.json', JSON.stringify({ ...manifest, scripts: { postpack: 'exit 1' } }));
 
-test('a tarball is not kept if npm builds the checkout at the same time', (t) => {
-  const checkout = createCheckout(t);
-  addPrepareScript(checkout);
+  const { status, stderr } = runCliIn(folder, ['init', 'project', '--course', '--from', '.']);
 
-  checkout.init(() => execFileSync(process.execPath, [checkout.pathOf('bin/prepare.js')]));
-
-  t.deepEqual([checkout.init(), checkout.init()], ['build 2', 'build 2']);
+  t.equal(status, 2);
+  t.match(stderr, /The package could not be built/);
+  t.notOk(existsSync(pathOf('project/.vendor/raft-notebook-1.0.0.tgz')));
   t.end();
 });
 
 longTest('`init` reuses the tarball of `npm pack`, even for projects inside the checkout', (t) => {
-  const { folder, pathOf, write } = createCheckout(t);
-  const manifest = JSON.parse(readFileSync(pathOf('package.json'), 'utf8'));
-  const scripts = { prepare: 'node bin/prepare.js' };
-  write('package.json', JSON.stringify({ ...manifest, scripts }));
-  addPrepareScript({ write });
+  const { folder, pathOf } = createCheckout(t);
   const isBuiltFor = (project) =>
     runCliIn(folder, ['init', project, '--course', '--from', '.']).stdout.includes('Building');
   const readTarball = (project) =>
