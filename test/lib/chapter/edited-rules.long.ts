@@ -4,11 +4,12 @@
 
 import { spawnSync } from 'node:child_process';
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
-  renameSync,
+  symlinkSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -16,8 +17,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import { ruleChecksumsFile, formatEditWarning } from '../../../lib/chapter/edited-rules.ts';
-import { readPackageFile } from '../../../lib/files/root.ts';
+import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
+import { compilePackage } from '../../../tools/build.ts';
 import { envOutsideNpm } from '../../apps/cli/command.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { solutionText } from '../../apps/cli/solutions.ts';
 import { runInPseudoTerminal } from '../../pseudo-terminal.ts';
 import { chapterNamed } from '../../support.ts';
@@ -139,7 +142,7 @@ test('a syntax error in our rules is located, and the suggested command undoes i
   const hasStackTrace = /^ +at /m.test(stderr);
   t.same([status, hasStackTrace], [userMistake, false]);
   // The output ends with:
-  //   chapters/03-voting/voting.ts:98:30: ERROR: Expected ")" but found ";" …
+  //   chapters/03-voting/voting.ts:98: Expected ')', got ';'. Correct that line.
   //   You have edited the notebook's own rules. … you can undo the edit with:
   //     git checkout HEAD chapters/03-voting/voting.ts
   t.match(stderr, /voting\.ts:\d+[^]*You have edited the notebook's own rules.*\n.*\n$/);
@@ -195,10 +198,82 @@ test('an edit that keeps our rules from loading is not called a crash or a missi
   }
 });
 
+const addedLine = originalRules.split('\n').length;
+const anEnum = 'export enum Mood { Calm }';
+const unmarkedType = "import { Entry } from '../../lib/node/log.ts';";
+
+test('an edit that Node.js cannot load gets one message, with its line and the remedy', async (t) => {
+  const remedies = {
+    [anEnum]: /enum is not supported.* Rewrite that line .* `npx tsx`/,
+    // This changes only types, so it doesn't count as an edit of the rules.
+    [unmarkedType]: /named 'Entry'.* `import type`/,
+    'let twice; let twice;': /already been declared\. Correct that line/,
+    "import '../02-terms/terms';": /Cannot find module .* include its `\.ts`/,
+  };
+
+  for (const [added, remedy] of Object.entries(remedies)) {
+    edit(t, rulesFile, `${originalRules}${added}\n`);
+
+    const { status, stderr } = runNotebook('hint 3');
+
+    const [message] = stderr.split('\n');
+    t.ok(message.startsWith(`${rulesFile}:${addedLine}: `), stderr);
+    t.match(message, remedy);
+    t.same([status, /^ +at /m.test(stderr)], [userMistake, false]);
+  }
+});
+
+test('the same holds for a file that every command loads, and for one without rules', async (t) => {
+  for (const file of ['chapters/03-voting/teaching/chapter.ts', 'lib/node/log.ts']) {
+    edit(t, file, `\n${anEnum}\n${readPackageFile(file)}`);
+
+    for (const script of ['bin/raft-notebook.js hint 3', 'chapters/03-voting/run.ts']) {
+      const { status, stderr } = runCommand(`node ${script}`);
+
+      t.ok(stderr.startsWith(`${file}:2: TypeScript enum`), stderr);
+      t.equal(status, userMistake);
+    }
+  }
+});
+
+test('tsx and ts-node accept an enum and an unmarked import of a type', async (t) => {
+  edit(t, rulesFile, `${originalRules}${anEnum}\n${unmarkedType}\n`);
+
+  for (const tool of ['tsx', 'ts-node']) {
+    const { status, stdout, stderr } = runCommand(`npx ${tool} chapters/03-voting/run.ts --print`);
+
+    t.same([status, stderr], [0, ''], tool);
+    t.match(stdout, /^Your rules don't change any run/);
+  }
+});
+
+test("under tsx, the grader's threads accept an enum, too", async (t) => {
+  edit(t, rulesFile, `${originalRules}${anEnum}\n`);
+  save(
+    'grade.cts',
+    `import { gradeFile } from 'raft-notebook';
+    gradeFile('chapters/01-roles/roles.ts', 1).then(({ text }) => console.log(text));`,
+  );
+
+  const { stdout, stderr } = runCommand('npx tsx grade.cts');
+
+  t.match(stdout, /20 of 20 points/, stderr);
+});
+
+test('`ts-node --typeCheck` finds a type error in an edited rule', async (t) => {
+  edit(t, rulesFile, originalRules.replace(recordVote, 'me.votedFor = request.term;'));
+
+  const { status, stderr } = runCommand('npx ts-node --typeCheck chapters/03-voting/run.ts --list');
+
+  t.equal(status, userMistake);
+  // "chapters/03-voting/voting.ts(98,5): error TS2322: Type 'number' is not assignable to …"
+  t.match(stderr, /voting\.ts\(\d+,\d+\): error TS2322/);
+});
+
 test('a missing package is reported despite an edit, and a comment counts as no edit', async (t) => {
   // This file has no rules, so changing it doesn't count as an edit to them.
   const otherFile = 'chapters/03-voting/teaching/chapter.ts';
-  edit(t, otherFile, `require('no-such-package');${readPackageFile(otherFile)}`);
+  edit(t, otherFile, `import 'no-such-package';${readPackageFile(otherFile)}`);
 
   for (const { added, isEdit } of [
     { added: '// My note', isEdit: false },
@@ -229,18 +304,18 @@ test('with every file of rules edited, the warnings name only the first few', as
 });
 
 test('an installed package says that its runs ignore an edit', async (t) => {
-  const beforeEdit = runNotebook('run 3 --print').stdout;
+  const installed = createEmptyFolder(t);
+  for (const folder of ['bin', 'chapters', 'lib', 'suites', 'traces']) {
+    cpSync(join(packageRoot, folder), join(installed, folder), { recursive: true });
+  }
+  symlinkSync(join(packageRoot, 'node_modules'), join(installed, 'node_modules'), 'junction');
+  compilePackage(installed);
+  const printRuns = () =>
+    runCommand(`node "${installed}/bin/raft-notebook.js" run 3 --print`).stdout;
 
-  t.match(beforeEdit, /^Chapter 3/);
+  t.match(printRuns(), /^Chapter 3/);
 
-  // Without its folder tools/, the checkout passes for an installed package.
-  const tools = join(checkout, 'tools');
-  const hiddenTools = join(checkout, 'hidden-tools');
-  renameSync(tools, hiddenTools);
-  t.teardown(() => renameSync(hiddenTools, tools));
-  edit(t, rulesFile, withoutVote(originalRules));
+  writeFileSync(join(installed, rulesFile), withoutVote(originalRules));
 
-  const afterEdit = runNotebook('run 3 --print').stdout;
-
-  t.match(afterEdit, /^These runs ignore your edit/);
+  t.match(printRuns(), /^These runs ignore your edit/);
 });
