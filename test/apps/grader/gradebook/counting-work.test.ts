@@ -254,7 +254,8 @@ test('the capstone is one piece of work, so no milestone comes from an earlier u
   const complete = createFolderWith({ 'ada/raft.ts': passing(99) });
 
   await grade(complete, createFolderWith({ 'ada/raft.ts': passing(1) }));
-  t.deepEqual(readPassed(), [1]);
+  // The first test of a milestone is its main goal. The fifth has two, and so doesn't count.
+  t.deepEqual(readPassed(), [4]);
 
   const output = await grade(complete, createFolderWith({ 'ada/raft.ts': passing(0) }));
   t.match(output, /^ada +(\d+) \/ \1$/m);
