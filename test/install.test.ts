@@ -18,7 +18,7 @@ test('an install without dist/ says why, and gives the same commands as docs/ins
 
   const message = String(stderr);
   t.equal(status, 3);
-  // "… installed without being built, because npm blocked or ignored its prepare script."
+  // "… installed without being built, because npm blocked or ignored its build scripts."
   t.match(message, /without being built.* blocked or ignored/);
 
   // The message indents its commands, such as `npm ci`, by five spaces.

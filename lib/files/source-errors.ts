@@ -41,6 +41,8 @@ export function listPackageFrames(error: unknown): PackageLocation[] {
   return frames.flatMap(([, address = '', line]) => toPackageLocation(address, line) ?? []);
 }
 
+const badPathCodes = new Set<unknown>(['ERR_MODULE_NOT_FOUND', 'ERR_UNSUPPORTED_DIR_IMPORT']);
+
 /**
  * Returns the place in a file of ours that has kept Node.js from loading it, if that is what the
  * error is about. `suspects` are the files to try if the error doesn't name one.
@@ -49,7 +51,7 @@ export function locateLoadError(
   error: Error,
   suspects: readonly string[],
 ): PackageLocation | undefined {
-  if ('code' in error && error.code === 'ERR_MODULE_NOT_FOUND') return locateMissingImport(error);
+  if ('code' in error && badPathCodes.has(error.code)) return locateBadImport(error);
   if (!(error instanceof SyntaxError)) return undefined;
 
   const named = parseHeading(error.stack ?? '');
@@ -70,10 +72,14 @@ function parseHeading(report: string): PackageLocation | undefined {
   return toPackageLocation(address, line);
 }
 
-/** Reads `Cannot find module '/pkg/lib/b.ts' imported from /pkg/lib/a.ts`. */
-function locateMissingImport({ message }: Error): PackageLocation | undefined {
+/**
+ * Reads `Cannot find module '/pkg/lib/b.ts' imported from /pkg/lib/a.ts`, or
+ * `Directory import '/pkg/lib/b' is not supported … imported from /pkg/lib/a.ts`.
+ */
+function locateBadImport({ message }: Error): PackageLocation | undefined {
   const [, missing = '', importer = ''] =
-    /^Cannot find module '(.*)' imported from (.*\.ts)$/m.exec(message) ?? [];
+    /^(?:Cannot find module|Directory import) '(.*)'.* imported from (.*\.ts)$/m.exec(message) ??
+    [];
   const file = toPackageLocation(importer)?.file;
   if (file === undefined) return undefined;
 

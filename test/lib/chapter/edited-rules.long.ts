@@ -209,6 +209,7 @@ test('an edit that Node.js cannot load gets one message, with its line and the r
     [unmarkedType]: /named 'Entry'.* `import type`/,
     'let twice; let twice;': /already been declared\. Correct that line/,
     "import '../02-terms/terms';": /Cannot find module .* include its `\.ts`/,
+    "import './scenarios';": /Directory import .* `\/index\.ts`/,
   };
 
   for (const [added, remedy] of Object.entries(remedies)) {
