@@ -1,6 +1,8 @@
 // Makes ts-node compile the files of a checkout. By itself, it compiles only CommonJS, and leaves
 // an ES module to Node.js, which checks no types. Only ts-node loads this file, by tsconfig.json.
 
+require('../bin/node-version.js');
+
 const { readFileSync } = require('node:fs');
 const { registerHooks } = require('node:module');
 const { fileURLToPath } = require('node:url');
