@@ -5,7 +5,7 @@
 // is the state that it would have reached, had it not crashed during the step.
 
 import { clientOf, configurationOf } from '../../node-readers/fields.ts';
-import type { ClientAnswer, Effect, NodeId, NodeState } from '../../node/contract.ts';
+import type { ClientAnswer, Effect, Entry, NodeId, NodeState } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
 import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
@@ -224,6 +224,12 @@ function watchAnswersUpTo(limit: 'commitIndex' | 'lastApplied', verb: string): W
       .upTo(state[limit] ?? 0)
       .entriesFrom(1);
     if (entries.some((entry) => entry.command === command)) return true;
+
+    // A session knows a request only by its number (thesis §6.3), which a client may have reused.
+    const { client, sequence } = answer;
+    const hasSameNumber = (entry: Entry) =>
+      clientOf(entry) === client && entry.sequence === sequence;
+    if (client !== undefined && entries.some(hasSameNumber)) return true;
 
     return isAdminRequestDone(command, state, committed);
   };

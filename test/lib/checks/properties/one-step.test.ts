@@ -203,6 +203,27 @@ test('a node may answer from a snapshot whose entry no step has shown', (t) => {
   t.end();
 });
 
+test("a node may answer a reused sequence number from its session, whatever the request's command", (t) => {
+  const log = [{ term: 1, command: 'y=1', client: 'ben', sequence: 1 }];
+  const isAccusedOfAnswering = (request) =>
+    isViolated(
+      answersFollowCommit,
+      step('A', { log }),
+      step('A', { log, commitIndex: 1 }, heartbeatTimeout, {
+        type: 'answer',
+        command: 'y=2',
+        applied: true,
+        ...request,
+      }),
+    );
+
+  t.notOk(isAccusedOfAnswering({ client: 'ben', sequence: 1 }), 'the same number');
+  t.ok(isAccusedOfAnswering({ client: 'ben', sequence: 2 }), 'another number');
+  t.ok(isAccusedOfAnswering({ client: 'ann', sequence: 1 }), 'another client');
+  t.ok(isAccusedOfAnswering({}), 'no session');
+  t.end();
+});
+
 test('an entry is not committed if the only voter crashes before it writes it', (t) => {
   // `lost` is what a node had in memory when it crashed during a step. Here, A had committed x=1.
   const lost = leaderStep({ log: entries(1), commitIndex: 1 }).state;
