@@ -83,7 +83,7 @@ const ways = [
     tool: 'node',
     files: { raft: '' },
     grade: gradeWithExec('./raft'),
-    starts: /starter-process\.js/,
+    starts: /starter-process\.ts/,
   },
 ];
 
