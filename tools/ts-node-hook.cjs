@@ -11,10 +11,12 @@ const tsNode = process[Symbol.for('ts-node.register.instance')];
 
 registerHooks({
   load(url, context, nextLoad) {
-    if (context.format !== 'module-typescript') return nextLoad(url, context);
+    if (!url.endsWith('.ts')) return nextLoad(url, context);
 
     const file = fileURLToPath(url);
     const source = tsNode.compile(readFileSync(file, 'utf8'), file);
-    return { format: 'module', source, shortCircuit: true };
+    // A script outside the checkout may be CommonJS. The compiler goes by package.json, too.
+    const format = context.format === 'module-typescript' ? 'module' : 'commonjs';
+    return { format, source, shortCircuit: true };
   },
 });

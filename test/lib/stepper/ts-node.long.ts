@@ -9,7 +9,6 @@ import { createFolderWith } from '../../apps/grader/handed-in.ts';
 const runInPackage = (command) =>
   spawnSync(command, { cwd: packageRoot, shell: true, encoding: 'utf8' });
 
-// ts-node hooks only `require`, so tsconfig.json has it compile each `import()` to that.
 test('under ts-node, the stepper can load the parts that it imports on demand', (t) => {
   const command = 'npx ts-node chapters/03-voting/run.ts --challenge --print';
 
