@@ -21,6 +21,10 @@ export const longTest = isLong ? test : () => {};
 
 export const nightlyTest = isNightly ? test : () => {};
 
+/** For slow cases that differ only in their chapter or page: every third, or nightly all. */
+export const sampleUnlessNightly = <T>(cases: readonly T[]): T[] =>
+  cases.filter((_, position) => isNightly || position % 3 === 0);
+
 /** If tools/test-files.ts splits this file into parts, this part's cases. Otherwise, all cases. */
 export const inThisPart = <T>(cases: readonly T[]): T[] =>
   inShard(cases, parseShard(process.env.TESTS_PART ?? '1/1'));

@@ -12,6 +12,7 @@ import { readPackageFile } from '../../../lib/files/root.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { writeExercise } from './student.ts';
+import { sampleUnlessNightly } from '../../tiers.ts';
 
 /** Returns the text of a chapter's exercise, with the same code in place of every todo. */
 function replaceTodos(chapter, replacement) {
@@ -25,7 +26,7 @@ async function gradeText(chapter, text) {
   return graded({ chapter: chapter.name, node: await loadExercise(chapter, text) });
 }
 
-for (const chapter of gradedChapters) {
+for (const chapter of sampleUnlessNightly(gradedChapters)) {
   test(`the untouched exercise of ${chapter.name} earns no points`, async (t) => {
     const { points } = await gradeText(chapter, readPackageFile(exerciseFile(chapter)));
 

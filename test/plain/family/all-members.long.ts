@@ -17,7 +17,7 @@ function expandRange(range: string): number[] {
   return Array.from({ length }, (_, offset) => Number(first) + offset);
 }
 
-const ranges = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '0-12,300-303');
+const ranges = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '0-5,300-301');
 const seeds = ranges.split(',').flatMap(expandRange);
 
 for (const seed of inThisPart(seeds)) {

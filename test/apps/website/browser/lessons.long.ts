@@ -16,6 +16,7 @@ import {
   readShownStep,
   visit,
 } from './in-browser.ts';
+import { sampleUnlessNightly } from '../../../tiers.ts';
 
 /** Runs in the browser. Presses Next to the end, and returns the prompts on the way. */
 async function watchStory(figure: HTMLElement): Promise<string> {
@@ -51,7 +52,7 @@ async function followPrompts(figure, conclusion: string) {
   }
 }
 
-for (const { name } of chapters) {
+for (const { name } of sampleUnlessNightly(chapters)) {
   visit(
     `whenever the first prompt of ${name} is in view, so is a Next button that works`,
     `chapters/${name}/index.html`,

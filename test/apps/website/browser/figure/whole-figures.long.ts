@@ -4,6 +4,7 @@
 
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { waitForFigures, newPage, screens, smallPhone, visit } from '../in-browser.ts';
+import { sampleUnlessNightly } from '../../../../tiers.ts';
 
 /**
  * Presses Next to the end, tries every answer to each question, flips the switch off and on, and
@@ -116,7 +117,7 @@ visit(
       await page.setViewportSize(screen);
       await page.addInitScript(defineNameHelper);
 
-      for (const { name } of chapters) {
+      for (const { name } of sampleUnlessNightly(chapters)) {
         await page.goto(`${notebook.address}chapters/${name}/index.html`);
         await waitForFigures(page);
         // A transparent page has the same layout, and no pixels to draw.

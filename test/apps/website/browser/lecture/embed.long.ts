@@ -7,7 +7,7 @@ import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { variantMyths } from '../../../../../chapters/myths/myths.ts';
-import { isNightly } from '../../../../tiers.ts';
+import { isNightly, sampleUnlessNightly } from '../../../../tiers.ts';
 import {
   findAccessibilityProblems,
   clickMove,
@@ -243,7 +243,8 @@ visit(
     const readHintsAndWatchSolution = `while (await press(/^Hint/)); await press(/^Watch a/); ${pressNextToEnd}`;
     const replayWithRealRules = `await press(/real rules/); ${pressNextToEnd}`;
 
-    for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
+    const allChallenges = chapters.flatMap(({ challenges = [] }) => challenges);
+    for (const { name, solution } of sampleUnlessNightly(allChallenges)) {
       const url = address + challengePage(name);
       await page.goto(`${url}?embed`);
       const faultsBeforeWin = await pressAndListFaults(page, readHintsAndWatchSolution);
