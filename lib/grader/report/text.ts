@@ -22,7 +22,7 @@ import {
   sanitizeLine,
   sanitizeLines,
 } from './sanitize.ts';
-import { describeWaitingTests, isExplainedByCaption, splitIntoSections } from './sections.ts';
+import { isExplainedByCaption, splitIntoSections } from './sections.ts';
 
 const maxColumns = 80;
 
@@ -278,10 +278,15 @@ function wrapInMargin(line: string, margin: string): string[] {
 function formatScoreLines({ seed, tests, isEstimate }: Report): string[] {
   const decided = tests.filter((test) => !isWaiting(test));
   const count = (wanted: TestStatus) => decided.filter(({ status }) => status === wanted).length;
-  const counts = `${count('passed')} passed, ${count('failed')} failed, ${count('missing')} never ran`;
+  const waitingCount = tests.length - decided.length;
+  const counts = [
+    `${count('passed')} passed`,
+    `${count('failed')} failed`,
+    ...(waitingCount > 0 ? [`${waitingCount} waiting`] : []),
+    `${count('missing')} never ran`,
+  ].join(', ');
   const isSuccess = tests.length > 0 && tests.every(isPassed);
   return [
-    ...describeWaitingTests(tests),
     applyStyle(isSuccess ? 'good' : 'bad', `${formatScore(tests)}: ${counts}.`),
     ...(isEstimate ? wrapToColumns(estimateNotice, maxColumns) : []),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),

@@ -180,7 +180,7 @@ test('a safe departure from the paper costs points, but the next milestone is gr
   // The node has no log, so Elect's 55 points are also the total: "55 of 430 points".
   t.match(
     stdout,
-    /\? capstone-repair to capstone-restart: never ran; Replicate comes first\n.*waiting.*\n55 of/,
+    /\? capstone-repair to capstone-restart: never ran; Replicate comes first\n55 of .* \d+ waiting,/,
   );
   t.end();
 });

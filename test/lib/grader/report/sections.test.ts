@@ -60,8 +60,7 @@ test('the text lists the attacks, and then safety and the tests that need it', (
   │
   │ In step 4.
 
-2 tests are only waiting, with no points yet.
-4 of 12 points: 2 passed, 2 failed, 0 never ran.
+4 of 12 points: 2 passed, 2 failed, 2 waiting, 0 never ran.
 `,
   );
   t.end();
