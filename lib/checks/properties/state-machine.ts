@@ -5,9 +5,9 @@
 // is the state that it would have reached, had it not crashed during the step.
 
 import { clientOf, configurationOf } from '../../node-readers/fields.ts';
-import type { ClientAnswer, Effect, Entry, NodeId, NodeState } from '../../node/contract.ts';
+import type { ClientAnswer, Effect, NodeId, NodeState } from '../../node/contract.ts';
 import { isRead, keyOf } from '../../node/key-value.ts';
-import type { Log } from '../../node/log.ts';
+import type { Entry, Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { CommittedEntries, lastSnapshotIndex } from '../committed.ts';
 import { valuesAgree } from '../differences.ts';
