@@ -3,12 +3,12 @@
 // running in the checkout. So this script unpacks npm's tarball into a temporary folder, builds the
 // package there, and packs that in its place.
 
-import { execSync } from 'node:child_process';
-import { mkdtempDisposableSync, rmSync } from 'node:fs';
+import { globSync, mkdtempDisposableSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { extractSync } from 'tar';
-import { quoteForShell } from '../lib/terminal/format-command.ts';
+import { packFolder } from '../apps/cli/init/pack-folder.ts';
+import { readPackageFile } from '../lib/files/root.ts';
 import { buildPackage } from './build.ts';
 
 async function finishTarball(tarball: string): Promise<void> {
@@ -23,12 +23,17 @@ async function finishTarball(tarball: string): Promise<void> {
   }
 
   await buildPackage(folder.path);
+  removeUnpublished(folder.path);
+  packFolder(folder.path, tarball);
+}
 
-  const destination = quoteForShell(dirname(tarball));
-  execSync(`npm pack --loglevel=error --pack-destination ${destination}`, {
-    cwd: folder.path,
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
+/** Removes what the build has written, but `files` leaves out, as in `!dist/apps/website`. */
+function removeUnpublished(folder: string): void {
+  const { files } = JSON.parse(readPackageFile('package.json')) as { files: string[] };
+  const patterns = files.filter((entry) => entry.startsWith('!')).map((entry) => entry.slice(1));
+  for (const path of globSync(patterns, { cwd: folder })) {
+    rmSync(join(folder, path), { recursive: true });
+  }
 }
 
 const { env } = process;
