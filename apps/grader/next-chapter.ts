@@ -74,7 +74,7 @@ export async function tryInNextChapter(
 ): Promise<NextChapterFailure | undefined> {
   const { chapter, next } = check;
   const studentProgram = exercises.get(chapter)?.submitted;
-  if (!studentProgram || 'command' in studentProgram) return undefined;
+  if (studentProgram?.kind !== 'script') return undefined;
   const submitted = buildNextChapterSubmission(check, studentProgram);
   if (!submitted) return undefined;
 

@@ -65,9 +65,9 @@ export async function buildSubmissionOpening(
   const edited = listEditedRuleFiles();
   const reference = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
 
-  // Only a script has `files`. Its `traced` copy is slower, but its errors have line numbers.
+  // A script's `traced` copy is slower, but its errors have line numbers.
   const bundle =
-    loaded && 'files' in loaded
+    loaded?.kind === 'script'
       ? await bundleWithSourceMap(loaded, exerciseTextOf(submission, chapter))
       : undefined;
   const traced =
@@ -114,7 +114,7 @@ export async function buildSubmissionOpening(
   const describeChanges = () => describeChangedRuns(chapter.scenarios.map(playOnce));
 
   const submitted = submission.exercises.get(chapter)?.submitted;
-  const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
+  const module = submitted?.kind === 'script' ? linkSubmittedSource(submitted) : undefined;
   const printer = bundle && (await loadPrintCapturer(bundle.program));
   const student = { node, byRule: completed.rules, printsIn: printer?.inStep };
   return {
@@ -204,7 +204,7 @@ async function loadSandbox(chapter: Chapter, submission: Submission) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = exerciseTextOf(submission, chapter);
   const todos = [...findTodoLines(written).keys()];
-  if (!submitted || 'command' in submitted || todos.length === 0 || chapter.own) {
+  if (submitted?.kind !== 'script' || todos.length === 0 || chapter.own) {
     return {
       sandbox: await requireSubmittedNode(submitted, submission.title),
       unwritten: todos,

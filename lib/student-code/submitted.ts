@@ -24,7 +24,9 @@ export interface SubmittedEarlierExercise extends EarlierExerciseSource {
   readonly files: ReadonlyMap<string, SubmissionFile>;
 }
 
+/** A node in TypeScript or JavaScript, which is bundled from its files. */
 export interface SubmittedProgram {
+  readonly kind: 'script';
   /** The student's files, by module path. */
   readonly files: ReadonlyMap<string, SubmissionFile>;
   /** The module path of the exercise, the file that exports the node. */

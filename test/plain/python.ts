@@ -9,5 +9,5 @@ import { withEdits } from '../bugs/edited.ts';
 /** The file at this path from the root, after these edits, as raft.py in a new folder. */
 export function pythonWith(file: string, edits: readonly Edit[]): ExternalProgram {
   const folder = createFolderWith({ 'raft.py': withEdits(readPackageFile(file), edits) });
-  return { command: 'python3 raft.py', folder };
+  return { kind: 'program', command: 'python3 raft.py', folder };
 }

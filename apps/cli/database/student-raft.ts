@@ -113,7 +113,7 @@ async function checkChapter(
   );
   const program = onEarlierExercises.exercises.get(chapter)?.submitted;
   // A submission with a `command` is an external program, which can't be bundled.
-  if (!program || 'command' in program) return { whyUnsolved: `The file ${path} has no rules.` };
+  if (program?.kind !== 'script') return { whyUnsolved: `The file ${path} has no rules.` };
 
   const number = parseChapterNumber(chapter.name);
   console.log(`Checking chapter ${number}…`);

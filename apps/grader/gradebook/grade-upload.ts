@@ -146,5 +146,5 @@ function narrowToChapters(submission: Submission, names: readonly string[]): Sub
 /** Returns the version of Python or Go that runs the submission, if it is such a program. */
 function findToolVersion({ exercises }: Submission): string | undefined {
   const program = [...exercises.values()][0]?.submitted;
-  return program && 'command' in program ? program.version : undefined;
+  return program?.kind === 'program' ? program.version : undefined;
 }

@@ -67,7 +67,7 @@ export function listSubmissionReviewNotes(submission: Submission, upload: Studen
   const copyNotes: string[] = [];
   for (const [assignment, { submitted, notes }] of submission.exercises) {
     intakeNotes.push(...notes);
-    if ('files' in submitted) {
+    if (submitted.kind === 'script') {
       copyNotes.push(...describeSolutionCopies(chapterOf(assignment), submitted));
     }
   }
@@ -91,7 +91,7 @@ function listUnusedFiles(submission: Submission, { originals, folder }: StudentU
 
   // We can't tell which files an external program uses.
   const programs = [...submission.exercises.values()];
-  if (programs.some(({ submitted }) => 'command' in submitted)) return [];
+  if (programs.some(({ submitted }) => submitted.kind === 'program')) return [];
 
   const usedTopLevelNames = listSourcePrograms(submission)
     .flatMap(({ files }) => [...files.values()])
@@ -104,4 +104,6 @@ function listUnusedFiles(submission: Submission, { originals, folder }: StudentU
 }
 
 const listSourcePrograms = ({ exercises }: Submission) =>
-  [...exercises.values()].map(({ submitted }) => submitted).filter((program) => 'files' in program);
+  [...exercises.values()]
+    .map(({ submitted }) => submitted)
+    .filter((program) => program.kind === 'script');

@@ -108,7 +108,7 @@ function computeCacheKey({
   waived,
   suite,
 }: GradingJob): string | undefined {
-  if ('command' in submitted || suite !== undefined) return undefined;
+  if (submitted.kind === 'program' || suite !== undefined) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
   // `allowed` lists the files and folders of our package that the exercise may import. In a
   // checkout, a student can edit those, too, so the key has their modification times.

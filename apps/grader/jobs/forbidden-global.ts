@@ -17,7 +17,7 @@ export function locateForbiddenGlobal(
   { submitted }: GradingJob,
 ): SourceLocation | undefined {
   // The name comes out of the sandbox, so it could be anything.
-  if (refused === undefined || !forbiddenGlobals.has(refused) || 'command' in submitted) {
+  if (refused === undefined || !forbiddenGlobals.has(refused) || submitted.kind === 'program') {
     return undefined;
   }
 

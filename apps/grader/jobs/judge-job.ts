@@ -60,7 +60,7 @@ async function loadAndJudge(
     const isStudentsFault = error instanceof ProgramError || error instanceof LimitError;
     if (!isStudentsFault) {
       // On a full disk, even our own `mkfifo` fails, and its error has no code that says why.
-      if ('command' in job.submitted) throwIfDiskIsFull(job.submitted);
+      if (job.submitted.kind === 'program') throwIfDiskIsFull(job.submitted);
       throw error;
     }
 
@@ -95,7 +95,8 @@ function throwIfDiskIsFull({ budgetFile, folder }: ExternalProgram): void {
 }
 
 function describeLoadFailure({ submitted }: GradingJob, reason: string): string {
-  const file = 'files' in submitted ? submitted.files.get(submitted.place)?.name : submitted.file;
+  const file =
+    submitted.kind === 'script' ? submitted.files.get(submitted.place)?.name : submitted.file;
   const maxLength = 200;
   // Add a period, unless the line already ends a sentence.
   const sentence = sanitizeLine(reason, maxLength).replace(/(?<![.?!…])$/, '.');
@@ -108,7 +109,7 @@ function withWrongChapterNote(
   assignment: Assignment,
   { submitted }: GradingJob,
 ) {
-  const file = 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
+  const file = submitted.kind === 'script' ? submitted.files.get(submitted.place) : undefined;
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
 
@@ -131,7 +132,7 @@ function buildLoadProblem(
   { submitted }: GradingJob,
 ): Problem {
   const says = `Your code cannot be loaded: ${message}`;
-  const files = 'files' in submitted ? [...submitted.files.values()] : [];
+  const files = submitted.kind === 'script' ? [...submitted.files.values()] : [];
   const text = files.find(({ name }) => name === location?.file)?.text;
   if (!location || text === undefined) return { says, facts: [], code: [] };
   return buildProblemAtLine(says, { file: location.file, text }, location.line);
@@ -157,7 +158,7 @@ const withReviewNote = (
 
 /** Helps the grading thread by playing its runs from the end of the list. It yields no results. */
 async function runPrecheck(assignment: Assignment, job: GradingJob): Promise<JobResult> {
-  if ('command' in job.submitted) return { results: [] };
+  if (job.submitted.kind === 'program') return { results: [] };
   const runner = await createScriptRunner(job.submitted, { pulse: undefined });
   const node = await runner.fresh();
   const { precheck, lookahead, passedForLater } = shareRuns(job, runner, node);
@@ -171,7 +172,7 @@ type BaseContext = Omit<JudgingContext, 'runner'>;
 function gradeRuns(assignment: Assignment, job: GradingJob, notify: Notify): Promise<JobResult> {
   const { submitted } = job;
   const base = { assignment, job, pulse: new StepWatchdog(job.pulse) };
-  return 'command' in submitted
+  return submitted.kind === 'program'
     ? gradeProcess(base, submitted, notify)
     : gradeScript(base, submitted, notify);
 }
@@ -229,7 +230,7 @@ async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {
   // The `tells…` flags say what the caller wants to hear early. A smoke test is a few quick runs.
   // A script's smoke test reports a crash about as fast as the notifier would, and loading the
   // traced copy for the notifier would delay the feedback on every save.
-  const hasFastSmokeTest = job.tellsSmokeTest && !('command' in job.submitted);
+  const hasFastSmokeTest = job.tellsSmokeTest && job.submitted.kind === 'script';
   const onThrow =
     job.tellsCrash && !hasFastSmokeTest
       ? createFirstCrashNotifier(await runner.traced(), source, (crash) => notify({ crash }))

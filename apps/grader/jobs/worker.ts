@@ -15,7 +15,7 @@ export async function runGradingJob(
   try {
     // Every job is judged, except the type check of a script. A program with a `command` is no
     // script: it runs as an external process.
-    if (job.kind !== 'types' || 'command' in job.submitted) {
+    if (job.kind !== 'types' || job.submitted.kind === 'program') {
       const { judgeJob } = await import('./judge-job.ts');
       return await judgeJob(job, notify);
     }

@@ -52,7 +52,7 @@ export async function buildOnEarlierExercises(
   const exercise = submission.exercises.get(chapter);
   const program = exercise?.submitted;
   // A program with a `command` is in another language.
-  if (!program || 'command' in program) {
+  if (!exercise || program?.kind !== 'script') {
     throw new UsageError(
       submission.problem ??
         '`--own` requires an exercise that is written in TypeScript or JavaScript.',
@@ -132,7 +132,7 @@ async function readBegunExercise(
     },
   );
   const submitted = submission?.exercises.get(chapter)?.submitted;
-  if (!submitted || 'command' in submitted) return undefined;
+  if (submitted?.kind !== 'script') return undefined;
 
   const { files, place: exerciseModulePath } = submitted;
   const written = files.get(exerciseModulePath)?.text ?? '';

@@ -1,6 +1,6 @@
 // Turns a submitted program into a Raft node that the grader can step. TypeScript and JavaScript
-// (a SubmittedProgram, with `files`) are bundled into the sandbox. Any other language (an
-// ExternalProgram, with a `command`) is compiled if necessary, and runs as a process.
+// (a 'script') are bundled into the sandbox. Any other language (a 'program') is compiled if
+// necessary, and runs as a process.
 
 import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';
 import { findFullDisk } from '../../../lib/grader/child-process/disk-space.ts';
@@ -39,7 +39,7 @@ export class BuildError extends ProgramError {
 export async function loadSubmittedNode(
   submitted: SubmittedProgram | ExternalProgram,
 ): Promise<JsonNode> {
-  if ('command' in submitted) {
+  if (submitted.kind === 'program') {
     compileProgram(submitted);
     return new ProcessNode(submitted);
   }
@@ -69,7 +69,7 @@ export async function requireSubmittedNode(
 export function mainSourceOf(
   submitted: SubmittedProgram | ExternalProgram | undefined,
 ): GradedSource | undefined {
-  if (!submitted || !('files' in submitted)) return undefined;
+  if (submitted?.kind !== 'script') return undefined;
   const { files, place: mainModulePath } = submitted;
   const file = files.get(mainModulePath);
   return file && { file: file.name, text: file.text };

@@ -114,7 +114,7 @@ export async function confineProgram(
       : buildUnixCommands(setup);
     return { ...commands, ...common, limits: nodeLimits, buildLimits };
   });
-  return { program: filled, close };
+  return { program: { kind: 'program', ...filled }, close };
 }
 
 /**
@@ -124,7 +124,7 @@ export async function confineProgram(
  */
 export async function confineCommands(
   folder: string,
-  commands: Omit<ExternalProgram, 'folder'>,
+  commands: Omit<ExternalProgram, 'kind' | 'folder'>,
   sandbox: Sandbox,
 ): Promise<ConfinedProgram> {
   const { filled, close } = await fillTemporaryFolder(async (root) => {
@@ -153,7 +153,7 @@ export async function confineCommands(
       folder: copy,
     };
   });
-  return { program: filled, close };
+  return { program: { kind: 'program', ...filled }, close };
 }
 
 /** A link is copied as a link, so in the sandbox, it leads only to what is visible anyway. */

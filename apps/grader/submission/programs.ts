@@ -39,7 +39,7 @@ export interface ProgramFlags {
   readonly build?: string;
 }
 
-export type ProgramCommands = Omit<ExternalProgram, 'folder'>;
+export type ProgramCommands = Omit<ExternalProgram, 'kind' | 'folder'>;
 
 /**
  * Returns undefined without `--exec`. Throws UsageError if the commands can't work for anybody.
@@ -243,7 +243,8 @@ async function buildSubmission(
     exercises: new Map(chapters.map((chapter) => [chapter, found])),
   });
   if (!scope.sandboxesCommands) {
-    return toSubmission({ submitted: { ...commands, folder: resolve(folder) }, notes: [] });
+    const submitted = { kind: 'program', ...commands, folder: resolve(folder) } as const;
+    return toSubmission({ submitted, notes: [] });
   }
 
   const sandbox = buildSandbox(scope);

@@ -34,9 +34,9 @@ function programFor(assignment: Assignment): FoundProgram {
   ].join('\n');
 
   // `place` is the module path of the exercise, and `root` is where our package's files are.
-  const { place, root } = buildSubmittedFromText(chapter, text);
-  const files = new Map([[place, { name: file, text }]]);
-  return { submitted: { files, place, root, allowed: [file, withoutPreVoteFile] }, notes: [] };
+  const submitted = buildSubmittedFromText(chapter, text);
+  const files = new Map([[submitted.place, { name: file, text }]]);
+  return { submitted: { ...submitted, files, allowed: [file, withoutPreVoteFile] }, notes: [] };
 }
 
 /** An instructor's solution is one file, which must pass under the same rules as a student's. */

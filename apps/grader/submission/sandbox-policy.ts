@@ -33,7 +33,7 @@ export interface SandboxPolicy {
 export interface Sandboxing {
   readonly sandbox: Sandbox;
   /** The user's commands, as they were before they were wrapped, if `--exec` starts the program. */
-  readonly commands?: Omit<ExternalProgram, 'folder'>;
+  readonly commands?: Omit<ExternalProgram, 'kind' | 'folder'>;
   /** Prepares the program once more, in a new folder that shares nothing with the first. */
   readonly openCopy: () => Promise<ConfinedProgram>;
 }

@@ -80,7 +80,7 @@ export async function assertSomeProgramStarts(
 }
 
 const hasExceededBudget = (submitted: FoundProgram['submitted']) =>
-  'command' in submitted && readExceededBudget(submitted.budgetFile) !== undefined;
+  submitted.kind === 'program' && readExceededBudget(submitted.budgetFile) !== undefined;
 
 /**
  * A program has started if it can be built, and answers its first request. One that exceeds a

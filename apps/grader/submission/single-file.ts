@@ -43,7 +43,7 @@ export function findDebuggableFile(
 
   // A submission only knows the names that messages show, as `formatSubmissionPath` made them.
   const shownNames = [...exercises.values()].map(({ submitted }) =>
-    'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name,
+    submitted.kind === 'program' ? submitted.file : submitted.files.get(submitted.place)?.name,
   );
   const [name] = shownNames;
   if (name === undefined || new Set(shownNames).size > 1) return undefined;

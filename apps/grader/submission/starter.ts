@@ -29,7 +29,7 @@ export async function openStarterLike({
   submitted,
   sandboxing,
 }: FoundProgram): Promise<OpenedStarter> {
-  if ('files' in submitted) {
+  if (submitted.kind === 'script') {
     const text = readStarter('raft.ts');
     return { program: buildSubmittedFromText(starterChapter, text) };
   }
@@ -38,7 +38,7 @@ export async function openStarterLike({
   if (submitted.file === undefined) {
     return sandboxing?.commands
       ? openSandboxedStarter(sandboxing.commands, sandboxing.sandbox)
-      : { program: { command: buildStarterCommand(submitted), folder: submitted.folder } };
+      : openPlainStarter(submitted, submitted.folder);
   }
 
   // Of the two languages that can be confined, only Go is built.
@@ -76,6 +76,10 @@ function buildStarterCommand(commands: ProgramCommands): string {
   return `${quoteForShell(tool)} ${quoteForShell(file)}`;
 }
 
+const openPlainStarter = (commands: ProgramCommands, folder: string): OpenedStarter => ({
+  program: { kind: 'program', command: buildStarterCommand(commands), folder },
+});
+
 const findPythonIn = ({ command, build, version }: ProgramCommands) =>
   version?.startsWith('Python 3') ? findFirstWord(build ?? command) : undefined;
 
@@ -86,7 +90,7 @@ async function openSandboxedStarter(
 ): Promise<OpenedStarter> {
   const folder = join(packageRoot, 'starters/capstone');
   const python = findPythonIn(commands);
-  if (python === undefined) return { program: { command: buildStarterCommand(commands), folder } };
+  if (python === undefined) return openPlainStarter(commands, folder);
 
   const { version } = commands;
   return confineCommands(folder, { command: `${quoteForShell(python)} raft.py`, version }, sandbox);

@@ -466,7 +466,7 @@ export function allowReferenceRuleImports(submission: Submission): Submission {
   const exercises = [...submission.exercises].map(([chapter, found]) => {
     const { submitted } = found;
     const widened =
-      'files' in submitted
+      submitted.kind === 'script'
         ? { ...submitted, allowed: [...submitted.allowed, chapterRulesFile(chapter.name)] }
         : submitted;
     return [chapter, { ...found, submitted: widened }] as const;
@@ -477,7 +477,7 @@ export function allowReferenceRuleImports(submission: Submission): Submission {
 /** Returns the text of a chapter's exercise. It is empty for a program in another language. */
 export function exerciseTextOf({ exercises }: Submission, chapter: Assignment): string {
   const submitted = exercises.get(chapter)?.submitted;
-  if (!submitted || !('files' in submitted)) return '';
+  if (submitted?.kind !== 'script') return '';
   return submitted.files.get(submitted.place)?.text ?? '';
 }
 

@@ -29,7 +29,9 @@ import {
   ProtocolViolation,
 } from './process.ts';
 
+/** A node in any language, which runs as a process. */
 export interface ExternalProgram extends LaunchOptions {
+  readonly kind: 'program';
   /**
    * A command that restarts the program cheaply. It replaces `command` after the first crash; see
    * start-over.ts.

@@ -44,7 +44,7 @@ test('bundling works again after the working folder has been restored', skipOnWi
     const { bundleSubmission } = require(root + '/lib/grader/sandbox/bundle.ts');
     const files = new Map([['exercise', { name: 'exercise.ts', text: 'export const x = 1;' }]]);
     const tryToBundle = () =>
-      bundleSubmission({ files, place: 'exercise', allowed: [], root }).then(
+      bundleSubmission({ kind: 'script', files, place: 'exercise', allowed: [], root }).then(
         () => 'bundled',
         () => 'failed',
       );

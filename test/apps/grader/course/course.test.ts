@@ -359,7 +359,7 @@ test('a test that never ran keeps its title in every format, unless it is hidden
     'course.json': '{ "hidden": ["01-roles/secret"] }',
   });
   const course = await loadCourse(folder, [roles]);
-  const exercises = new Map([[roles, { submitted: { command: [] }, notes: [] }]]);
+  const exercises = new Map([[roles, { submitted: { kind: 'program', command: [] }, notes: [] }]]);
   const submission = { title: 'ada', chapters: [roles], exercises };
   // These workers run nothing, and return a result for none of the three tests that have points.
   const workers = { run: async () => ({ results: [buildPassingResult(roles, paperTest)] }) };

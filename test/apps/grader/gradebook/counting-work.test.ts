@@ -18,11 +18,12 @@ const passing = (count) => `export const node = nodeFromRules(); // passes ${cou
 /** Workers that run no node. If a program fails a test, they save its text as the failing run. */
 const workers = Object.assign(new Workers(0), {
   async run({ chapter, submitted, runs }) {
-    const text = submitted.files
-      ? submitted.files.get(submitted.place).text
-      : readdirSync(submitted.folder)
-          .map((name) => readFileSync(join(submitted.folder, name), 'utf8'))
-          .join('');
+    const text =
+      submitted.kind === 'script'
+        ? submitted.files.get(submitted.place).text
+        : readdirSync(submitted.folder)
+            .map((name) => readFileSync(join(submitted.folder, name), 'utf8'))
+            .join('');
     const count = Number(/passes (\d+)/.exec(text)?.[1] ?? 0);
 
     const run = join(chapter, 'failing.trace.jsonl');

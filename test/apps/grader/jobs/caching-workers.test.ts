@@ -26,7 +26,7 @@ function createCache(t) {
   /** Submits a program. Returns true if it was graded, and false if the cache answered. */
   async function submit(text, jobChanges = {}, observer = {}) {
     const files = new Map([['exercise', { text }]]);
-    const submitted = { root, allowed: ['state.ts', 'lib/'], files };
+    const submitted = { kind: 'script', root, allowed: ['state.ts', 'lib/'], files };
     const runs = { folder: join(root, 'runs') };
     const job = { kind: 'runs', chapter: '3', seed: 1, submitted, runs, ...jobChanges };
 
@@ -104,7 +104,11 @@ test('a cancelled job, a timeout, and a program in another language are not cach
   const cases = [
     { label: 'cancelled', text: 'passed', observer: { signal: AbortSignal.abort() } },
     { label: 'timeout', text: 'slow' },
-    { label: 'another language', text: '', jobChanges: { submitted: { command: './raft' } } },
+    {
+      label: 'another language',
+      text: '',
+      jobChanges: { submitted: { kind: 'program', command: './raft' } },
+    },
   ];
 
   for (const { label, text, jobChanges, observer } of cases) {

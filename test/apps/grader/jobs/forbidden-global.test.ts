@@ -27,7 +27,7 @@ test('a use of a forbidden global is found in code, not in a comment, string, or
   ];
 
   for (const { why, refused, text, line } of cases) {
-    const submitted = { files: new Map([['a', { name: 'a.ts', text }]]) };
+    const submitted = { kind: 'script', files: new Map([['a', { name: 'a.ts', text }]]) };
 
     const location = locateForbiddenGlobal(refused, { submitted });
 

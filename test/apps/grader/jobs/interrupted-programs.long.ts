@@ -23,7 +23,7 @@ const needsLinux = { skip: process.platform !== 'linux' || !isCommandInstalled('
 /** Grades shell commands, and counts the attempts. Our starter is taken to pass. */
 async function grade(commands, files = {}) {
   const folder = createFolderWith(files);
-  const submitted = { ...commands, folder, budgetFile: join(folder, 'budget') };
+  const submitted = { kind: 'program', ...commands, folder, budgetFile: join(folder, 'budget') };
   const exercises = new Map([[elect, { submitted, notes: [] }]]);
 
   let attempts = 0;

@@ -25,7 +25,7 @@ async function judgeSlowStarter(t, { chapter, limits, isAlone }) {
     return 1;
   }
   const runner = createProcessRunner(timedProgram(t, { init, step }, chargeSeconds, limits));
-  const job = { chapter, submitted: {}, seed: 1, waived: [], isAlone };
+  const job = { chapter, submitted: { kind: 'program' }, seed: 1, waived: [], isAlone };
   const context = { assignment, job, pulse: new StepWatchdog(), runner };
 
   const outcome = await judgeInFull(context, () => {}).catch((error) => ({ error }));

@@ -7,6 +7,7 @@ import { createFolderWith } from '../handed-in.ts';
 
 test('a build that fails without any output still gets a reason', async (t) => {
   const program = {
+    kind: 'program',
     build: 'exit 1',
     command: './a.out',
     folder: createFolderWith({ 'raft.c': '' }),
@@ -18,7 +19,12 @@ test('a build that fails without any output still gets a reason', async (t) => {
 });
 
 test("a build that can't start is not blamed on the program", async (t) => {
-  const program = { build: 'exit 0', command: './a.out', folder: `${createFolderWith({})}/gone` };
+  const program = {
+    kind: 'program',
+    build: 'exit 0',
+    command: './a.out',
+    folder: `${createFolderWith({})}/gone`,
+  };
 
   const error = await loadSubmittedNode(program).catch((thrown) => thrown);
 

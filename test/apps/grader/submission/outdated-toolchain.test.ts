@@ -29,7 +29,11 @@ async function gradeWithFakeTool(tool: string, version: string, error: string) {
 
   const command = `${quoteForShell(join(folder, tool))} raft`;
   const flags = tool === 'go' ? { build: command, exec: './raft' } : { exec: command };
-  const submitted = { ...parseProgramCommands(flags, { chapters: [chapter] }), folder };
+  const submitted = {
+    kind: 'program',
+    ...parseProgramCommands(flags, { chapters: [chapter] }),
+    folder,
+  };
   const { results } = await judgeJob({
     kind: 'runs',
     chapter: chapter.name,

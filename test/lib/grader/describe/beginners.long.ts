@@ -208,7 +208,7 @@ async function gradeProgram(file: string, text: string, otherFiles = {}) {
 
   let node;
   try {
-    node = await loadSubmittedNode({ ...commands, folder });
+    node = await loadSubmittedNode({ kind: 'program', ...commands, folder });
     return explainFailure(node, { traced: node });
   } catch (error) {
     return error.message;

@@ -93,7 +93,11 @@ test(
       ['    return effects', code],
     ]);
     const roles = chapterNamed('01-roles');
-    const submitted = { ...parseProgramCommands({ exec: command }, { chapters: [roles] }), folder };
+    const submitted = {
+      kind: 'program',
+      ...parseProgramCommands({ exec: command }, { chapters: [roles] }),
+      folder,
+    };
     const job = { kind: 'runs', chapter: roles.name, submitted, seed: 1, waived: [] };
 
     const { results } = await judgeJob(job);
