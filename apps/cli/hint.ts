@@ -21,7 +21,8 @@ import { formatCommand } from '../../lib/terminal/format-command.ts';
 import { createSubcommand, requireByName, UsageError } from '../../lib/terminal/flags.ts';
 import { wrapBesideLabel, wrapToColumns } from '../../lib/terminal/text.ts';
 import { formatChapterArgument } from './common/chapter-argument.ts';
-import { chapterArgumentHelp, parseProjectChapter } from './common/choose-chapter.ts';
+import { chapterArgumentHelp, parseGradedChapter } from './common/choose-chapter.ts';
+import { findProjectChapterFolder } from './common/chapter-names.ts';
 import { resolveInProject } from './common/project.ts';
 
 const levels = ['1', '2', '3'];
@@ -31,7 +32,9 @@ export const command = createSubcommand(
   'hint',
   "Gives hints for the rules that you have to write in a chapter's exercise.",
 )
-  .argument('<chapter>', chapterArgumentHelp, parseProjectChapter)
+  .argument('<chapter>', chapterArgumentHelp, (input) =>
+    parseGradedChapter(findProjectChapterFolder(input) ?? input),
+  )
   .argument(
     '[rule]',
     'the rule to get a hint for; omit it to list the rules that are left to write',

@@ -14,7 +14,8 @@ import {
   quoteForShell,
   formatCommand,
 } from '../../lib/terminal/format-command.ts';
-import { capstoneName, checkCapstoneProgress } from './grade/capstone.ts';
+import { checkCapstoneProgress } from './grade/capstone.ts';
+import { capstoneName } from './common/target.ts';
 import { isUntouchedBlank } from './common/blank-checksums.ts';
 import { resolveInProject, requireProjectPath } from './common/project.ts';
 import type { ExerciseProgress } from './progress-grading.ts';

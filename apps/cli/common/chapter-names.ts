@@ -26,7 +26,7 @@ const loaders = {
   '14-operations': () => import('../../../chapters/14-operations/teaching/chapter.ts'),
 };
 
-type ChapterName = keyof typeof loaders;
+export type ChapterName = keyof typeof loaders;
 
 export const chapterNames = Object.keys(loaders) as ChapterName[];
 
@@ -71,19 +71,23 @@ export function findProjectChapterFolder(input: string): string | undefined {
 /** Like `findChapterName`, but throws UsageError if there is no such chapter. */
 export function parseChapterName(input: string): ChapterName {
   const name = findChapterName(input);
-  if (name) return name;
+  if (!name) throw unknownChapterError(input);
+  return name;
+}
 
-  // The capstone, the final project, is in chapters/, but most commands don't take it as a chapter.
-  if (/^caps/i.test(input)) {
-    throw new UsageError(
-      `There is no chapter '${input}'. The capstone is a separate project. To work on it, use \`watch capstone\` or \`grade capstone\`. The \`grade\` and \`test\` commands also accept \`--chapter capstone\`.`,
+export function unknownChapterError(input: string): UsageError {
+  // The capstone, the final project, is in chapters/, but it is no chapter.
+  if (input.toLowerCase() === 'capstone') {
+    return new UsageError(
+      `There is no chapter '${input}'. The capstone is a separate project. To work on it, use \`watch capstone\`.`,
     );
   }
 
+  const nearest = /^caps/i.test(input) ? 'capstone' : findNearestName(input, chapterNames);
   const hint = isNumber(input)
     ? `The chapters are numbered 1 to ${chapterNames.length}.`
-    : `Did you mean ${findChapterName(basename(input)) ?? findNearestName(input, chapterNames)}?`;
-  throw new UsageError(`There is no chapter '${input}'. ${hint}`);
+    : `Did you mean ${findChapterName(basename(input)) ?? nearest}?`;
+  return new UsageError(`There is no chapter '${input}'. ${hint}`);
 }
 
 export const loadChapterByName = async (name: ChapterName): Promise<Chapter> =>

@@ -10,12 +10,10 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { requireByName, UsageError } from '../../../lib/terminal/flags.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { loadOwnChapter } from '../../own-chapter/load.ts';
-import {
-  findProjectChapterFolder,
-  isOwnChapterPath,
-  parseChapterName,
-  requireChapterExercise,
-} from './chapter-names.ts';
+import { isOwnChapterPath, parseChapterName, requireChapterExercise } from './chapter-names.ts';
+import type { Subject } from './target.ts';
+
+type ChapterSubject = Extract<Subject, { kind: 'chapter' | 'own-chapter' }>;
 
 /** The help text for a `<chapter>` argument. */
 export const chapterArgumentHelp = 'a chapter number or name, such as 3 or voting';
@@ -33,12 +31,13 @@ export const parseChapterArgument = (input: string): Chapter =>
 export const parseGradedChapter = (input: string): Chapter =>
   requireChapterExercise(parseChapterArgument(input));
 
-/**
- * Like `parseGradedChapter`, but also finds an own chapter in the student's project by its number
- * or name. `grade` and `test` must not use this, because they may be run inside a submission.
- */
-export const parseProjectChapter = (input: string): Chapter =>
-  parseGradedChapter(findProjectChapterFolder(input) ?? input);
+/** Loads the chapter that a `Target` names. For an own chapter, that runs its code. */
+export const loadGradedChapter = (subject: ChapterSubject): Chapter =>
+  requireChapterExercise(
+    subject.kind === 'chapter'
+      ? requireByName(subject.name, chapters, 'chapter')
+      : loadOwnChapter(subject.folder),
+  );
 
 /**
  * Turns a list such as `prevote,snapshots` into what a node is graded against: Figure 2 of the Raft

@@ -5,9 +5,10 @@
 // not reached, or else the first that is not flawless.
 
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
+import { dirname, relative, resolve } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
+import { milestoneNames } from '../../../chapters/teaching/feature-names.ts';
 import {
   findBegunCapstoneFile,
   gradeCapstoneStages,
@@ -40,12 +41,11 @@ import {
   formatCommand,
 } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
+import { saveCurrentMilestone } from '../common/current-milestone.ts';
 import { resolveInProject } from '../common/project.ts';
+import { capstoneName } from '../common/target.ts';
 
 const textColumns = 80;
-
-/** The capstone's name on a command line, and its folder in a project. */
-export const capstoneName = 'capstone';
 
 /** Throws UsageError if the project has no folder for the capstone. */
 export function requireCapstoneFolder(): string {
@@ -59,9 +59,17 @@ export function requireCapstoneFolder(): string {
   );
 }
 
-/** Returns the chosen milestones in their order, or all stages if none were chosen. */
+/** True for the project's capstone folder, and for anything directly in it. */
+export function isInProjectCapstone(path: string): boolean {
+  if (!existsSync(path)) return false;
+
+  const capstoneFolder = resolve(resolveInProject(capstoneName));
+  return resolve(path) === capstoneFolder || dirname(resolve(path)) === capstoneFolder;
+}
+
+/** Returns the milestones with these `milestoneNames` in their order, or all stages for none. */
 export function selectCapstoneStages(
-  chosen: readonly Assignment[],
+  chosen: readonly string[],
   features: Assignment | undefined,
 ): readonly Assignment[] {
   if (chosen.length === 0) return listCapstoneStages(features);
@@ -70,7 +78,16 @@ export function selectCapstoneStages(
       '`--features` adds a stage to the whole capstone, so it cannot be used with a single milestone. Leave out either `--features` or the milestone.',
     );
   }
-  return milestones.filter((each) => chosen.includes(each));
+  return milestones.filter(({ name }) => chosen.some((each) => name === `${capstoneName}-${each}`));
+}
+
+/** Notes the milestone to work on, for `run` and `hint`. A check of only some of them can't tell. */
+export function rememberMilestone(stages: readonly Assignment[], { tests }: Report): void {
+  if (!milestones.every((each) => stages.includes(each))) return;
+
+  const next = nextOf(milestones, tests);
+  const name = milestoneNames.at(next ? milestones.indexOf(next) : -1);
+  if (name !== undefined) saveCurrentMilestone(name);
 }
 
 export const listStageTests = ({ name }: Assignment, report: Report): TestResult[] =>
@@ -241,7 +258,7 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   }
 
   let typeErrors: readonly TypeMistake[] = [];
-  const { tests } = await gradeCapstoneStages({ path }, milestones, {
+  const report = await gradeCapstoneStages({ path }, milestones, {
     ...(await buildLocalCapstoneGrading(milestones, workers)),
     seed: 1,
     skipTypes: false,
@@ -250,6 +267,9 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
     },
   });
 
+  if (isDefaultFolder) rememberMilestone(milestones, report);
+
+  const { tests } = report;
   const reached = milestones.filter((stage) => isReached(stage, tests));
   const count = `${reached.length} of ${milestones.length} milestones`;
   const next = nextOf(milestones, tests);

@@ -53,12 +53,12 @@ const declareGradeCommand = (
     'Grades exercises. The exit code is 0 if every test passed, 1 if a test failed, 2 if there is a mistake in the command line or the course, and 3 if the grader itself failed.',
   )
     .argument(
-      '[path]',
-      'what to grade: a chapter or `capstone` in your own project, an exercise file, a folder, or a zip file (default: all of your exercises); with `--all`, a folder or zip file of submissions',
+      '[what]',
+      'a chapter, `capstone`, or a milestone; or just an exercise file, a folder, or a zip file (default: all of your exercises); with `--all`, a folder or zip file of submissions',
     )
     .argument(
-      '[more...]',
-      'with `--all`: later downloads of submissions (folders or zip files), oldest first; after `capstone`: the file to grade, or one milestone',
+      '[node...]',
+      'the file, folder, or zip file to grade, in any language (default: your own work); with `--all`, downloads of submissions (folders or zip files), oldest first',
     )
     .option(
       '--chapter <chapter>',

@@ -22,7 +22,8 @@ import type { GradeChoice } from './grade-choice.ts';
 import { parseGradeChoice } from './grade-choice.ts';
 import { resolveInProject, requireProjectPath } from '../common/project.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { capstoneName, requireCapstoneFolder, formatCapstoneReport } from './capstone.ts';
+import { capstoneName } from '../common/target.ts';
+import { requireCapstoneFolder, formatCapstoneReport, rememberMilestone } from './capstone.ts';
 import { createFirstCrashPrinter } from './first-crash.ts';
 import { refuseHandoutWithoutChapter } from './own-chapter.ts';
 import { parseFeatureList } from '../common/choose-chapter.ts';
@@ -283,6 +284,7 @@ async function gradeOneSubmission(
       hasSpareThread: workers.size > 1,
     });
     if (doubt && !awaitsResult(flags)) throw doubt;
+    if (isLocalCapstone && isForTerminal(flags)) rememberMilestone(asked.chapters, report);
 
     // The report of `grade capstone` says what to do next.
     const result = doubt ? { ...report, notFinal: doubt.advice } : report;

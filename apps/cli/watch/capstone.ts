@@ -23,7 +23,6 @@ import { list } from '../../../lib/trace/format-values.ts';
 import { gradeCapstoneStages } from '../../grader/capstone.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
-import { parsePathOrMilestone } from '../common/choose-milestone.ts';
 import {
   requireCapstoneFolder,
   buildLocalCapstoneGrading,
@@ -34,6 +33,8 @@ import {
   describeStageTask,
   listStageTests,
   formatStageTitle,
+  isInProjectCapstone,
+  rememberMilestone,
 } from '../grade/capstone.ts';
 import type {
   WatchAnswer,
@@ -56,16 +57,18 @@ import { createCourseReloader } from './inputs.ts';
 import { attachProgramSources } from './source.ts';
 
 export async function createCapstoneWatchTarget(
-  pathOrMilestone: string | undefined,
+  {
+    milestone,
+    node,
+  }: { readonly milestone: string | undefined; readonly node: string | undefined },
   { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
   workers: Workers,
 ): Promise<WatchTarget> {
-  const choice = parsePathOrMilestone(pathOrMilestone);
-  const path = choice.path ?? requireCapstoneFolder();
+  const path = node ?? requireCapstoneFolder();
   if (!existsSync(path)) throw new UsageError(`The file ${path} does not exist.`);
   const folder = statSync(path).isDirectory() ? path : dirname(path);
 
-  const stages = selectCapstoneStages(choice.milestone ? [choice.milestone] : [], features);
+  const stages = selectCapstoneStages(milestone === undefined ? [] : [milestone], features);
   const loadCurrentCourse = await createCourseReloader(stages);
   // All saves share one seed, so that an unchanged program keeps its verdict.
   const seed = randomInt(1_000_000);
@@ -88,6 +91,7 @@ export async function createCapstoneWatchTarget(
     const checked = await grade(listener);
     const answer = buildCapstoneAnswer(stages, checked);
     if (listener.signal?.aborted) return answer;
+    if (isInProjectCapstone(path)) rememberMilestone(stages, checked.report);
 
     const passedCount = countPassedStages(stages, checked.report);
     const isRecord = bestCount !== undefined && passedCount > bestCount;

@@ -41,7 +41,11 @@ const createCapstoneFolder = () =>
 /** Has `watch` check a capstone once, and returns its answer. See `createFakeWorkers`. */
 async function checkCapstone(fakeResults) {
   const file = join(createCapstoneFolder(), 'raft.ts');
-  const target = await createCapstoneWatchTarget(file, {}, createFakeWorkers(fakeResults));
+  const target = await createCapstoneWatchTarget(
+    { node: file },
+    {},
+    createFakeWorkers(fakeResults),
+  );
   return target.check({});
 }
 
