@@ -42,7 +42,7 @@ export function hasTodosInProject(chapterNames: readonly string[]): boolean {
 }
 
 /** Searches upward from the current folder for a folder with exercises. */
-function findProjectFolder(): string | undefined {
+export function findProjectFolder(): string | undefined {
   // This package's npm scripts run in a checkout, which is then the project.
   if (isRunByNpmScript()) return packageRoot;
 

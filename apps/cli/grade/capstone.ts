@@ -9,13 +9,10 @@ import { dirname, relative, resolve } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import { milestoneNames } from '../../../chapters/teaching/feature-names.ts';
-import {
-  findBegunCapstoneFile,
-  gradeCapstoneStages,
-  listCapstoneStages,
-} from '../../grader/capstone.ts';
+import { gradeCapstoneStages, listCapstoneStages } from '../../grader/capstone.ts';
 import type { Course } from '../../grader/course/course.ts';
 import { loadCourse } from '../../grader/course/course.ts';
+import { findBegunCapstoneFile } from '../../grader/submission/begun-capstone.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import { triageTypeErrors } from '../../../lib/grader/exercise-status.ts';
 import type { TypeMistake } from '../../../lib/type-check/type-check.ts';

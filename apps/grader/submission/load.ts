@@ -10,7 +10,13 @@ import {
   killSignals,
 } from '../../../lib/grader/child-process/signals.ts';
 import { runCommandSync } from '../../../lib/grader/child-process/command.ts';
-import { LimitError, HostMemoryError, ProgramError } from '../../../lib/student-code/errors.ts';
+import type { SourceLocation } from '../../../lib/student-code/errors.ts';
+import {
+  ContractError,
+  LimitError,
+  HostMemoryError,
+  ProgramError,
+} from '../../../lib/student-code/errors.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
@@ -19,7 +25,6 @@ import { bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { GradedSource } from '../../../lib/grader/describe/source.ts';
-import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { NotRunError } from '../intake/items.ts';
 import { describeOutdatedToolchain } from './outdated-toolchain.ts';
@@ -44,6 +49,37 @@ export async function loadSubmittedNode(
     return new ProcessNode(submitted);
   }
   return Sandbox.load(await bundleSubmission(submitted));
+}
+
+/** The submitted code is to blame that it can't be loaded or started. */
+export class StartError extends Error {
+  /** The file and the line, as in `raft.py:12`, if they are known. */
+  readonly place: string | undefined;
+
+  constructor(cause: Error, location: SourceLocation | undefined) {
+    super(cause.message, { cause });
+    this.place = location && `${location.file}:${location.line}`;
+  }
+}
+
+/**
+ * Loads a node, and lets a program answer its first request, because only then does a syntax error
+ * in Python show. Throws StartError if the submitted code fails, and leaves no process running.
+ */
+export async function loadStartedNode(
+  submitted: SubmittedProgram | ExternalProgram,
+): Promise<JsonNode> {
+  let node: JsonNode | undefined;
+  try {
+    node = await loadSubmittedNode(submitted);
+    if (submitted.kind === 'program') node.init('A', ['B', 'C']);
+    return node;
+  } catch (error) {
+    node?.stop();
+    if (error instanceof ProgramError) throw new StartError(error, error.location);
+    if (!(error instanceof LimitError || error instanceof ContractError)) throw error;
+    throw new StartError(error, node?.startCrashLocation);
+  }
 }
 
 /** Loads a node that the user asked for by `name`, and reports a failure as a UsageError. */
@@ -73,37 +109,6 @@ export function mainSourceOf(
   const { files, place: mainModulePath } = submitted;
   const file = files.get(mainModulePath);
   return file && { file: file.name, text: file.text };
-}
-
-/**
- * Loads the node in a file, a folder, or an archive, for a course's test suite. If the path holds
- * several, this throws a UsageError, which suggests `commandFor` each of their paths. Call `close`
- * after the last test.
- */
-export async function loadNodeForSuite(
-  path: string,
-  assignment: Assignment,
-  commandFor: (path: string) => string,
-  privatePaths: readonly string[] = [],
-) {
-  const { openTestedSubmission } = await import('./suite-submission.ts');
-  const { exercises, title, rivalsNote, close } = await openTestedSubmission(
-    path,
-    { chapters: [assignment], privatePaths },
-    commandFor,
-  );
-  const submitted = exercises.get(assignment)?.submitted;
-  const node = await requireSubmittedNode(submitted, title);
-  return {
-    node,
-    source: mainSourceOf(submitted),
-    title,
-    rivalsNote,
-    async close() {
-      node.stop();
-      await close?.();
-    },
-  };
 }
 
 /**

@@ -4,13 +4,11 @@
 
 import { readExceededBudget } from '../../../lib/grader/child-process/budget-file.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
-import type { SourceLocation } from '../../../lib/student-code/errors.ts';
-import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { NeedsRepairError } from '../intake/items.ts';
 import { findSandboxProblem, isCommandAvailableInSandbox } from './bubblewrap.ts';
 import { toRealPath } from './confine/mounts.ts';
-import { loadSubmittedNode } from './load.ts';
+import { loadStartedNode, StartError } from './load.ts';
 import type { ProgramCommands } from './programs.ts';
 import { findCommandName } from './programs.ts';
 import type { SandboxPolicy } from './sandbox-policy.ts';
@@ -87,25 +85,12 @@ const hasExceededBudget = (submitted: FoundProgram['submitted']) =>
  * budget has also run, and is graded for that.
  */
 async function findStartFailure({ submitted }: FoundProgram): Promise<string | undefined> {
-  let crashLocation: SourceLocation | undefined;
   try {
-    const node = await loadSubmittedNode(submitted);
-    try {
-      node.init('A', ['B', 'C']);
-    } finally {
-      crashLocation = node.startCrashLocation;
-      node.stop();
-    }
+    (await loadStartedNode(submitted)).stop();
     return undefined;
   } catch (error) {
-    const isProgramsFailure =
-      error instanceof ProgramError ||
-      error instanceof LimitError ||
-      error instanceof ContractError;
-    if (!isProgramsFailure) throw error;
+    if (!(error instanceof StartError)) throw error;
     if (hasExceededBudget(submitted)) return undefined;
-
-    const location = error instanceof ProgramError ? error.location : crashLocation;
-    return location ? `${location.file}:${location.line}: ${error.message}` : error.message;
+    return error.place === undefined ? error.message : `${error.place}: ${error.message}`;
   }
 }

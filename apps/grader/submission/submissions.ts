@@ -83,8 +83,8 @@ const listGradedAssignments = (scope: GradingScope): readonly Assignment[] =>
   scope.chapters.length > 0 ? scope.chapters : chapters;
 
 /** Whether the scope asks for a full Raft, and not for the exercise of a chapter. */
-const asksForFullRaft = ({ chapters: [first], importsAs }: GradingScope): boolean =>
-  first?.standsIn !== undefined && importsAs === undefined;
+const asksForFullRaft = ({ chapters: [first], importsAs, isCapstone }: GradingScope): boolean =>
+  isCapstone === true || (first?.standsIn !== undefined && importsAs === undefined);
 
 export const emptySubmission = (
   title: string,

@@ -1,5 +1,5 @@
-// Finds the one program that a course's test suite runs against. If a path holds several students,
-// or equally good files, we refuse, and list a command to test each of them.
+// Finds the one program that a command or a test suite runs. If a path holds several students, or
+// equally good files, we refuse, and list a command for each of them.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -24,7 +24,7 @@ import {
 
 export interface TestedSubmission extends Submission {
   /** The path of the file that was chosen in a folder or an archive. */
-  readonly chosenPath?: string;
+  readonly chosenPath?: string | undefined;
   /** A message that names the other files that could have been meant. */
   readonly rivalsNote?: string | undefined;
 }
@@ -51,7 +51,7 @@ export async function openTestedSubmission(
 
   function refuse(contents: string, choices: readonly LocatedFile['path'][]): never {
     const commands = choices.map((each) => commandFor(join(path, ...relativeToTarget(each))));
-    const heading = `${sanitizeLine(title)} contains ${contents}, but a suite can test only one at a time. Test each one separately:`;
+    const heading = `${sanitizeLine(title)} contains ${contents}, but only one can run at a time. Choose one of them:`;
     // Students chose these names, so they may have control characters.
     const lines = [heading, ...commands].map((line) => line.replace(/\p{Cc}/gu, '?'));
     throw new UsageError(lines.join('\n  '));

@@ -7,7 +7,7 @@ import { readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
-import { findBegunCapstoneFile } from '../../../../apps/grader/capstone.ts';
+import { findBegunCapstoneFile } from '../../../../apps/grader/submission/begun-capstone.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { runCliIn } from '../../cli/short-gradings.ts';
