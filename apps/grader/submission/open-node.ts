@@ -62,7 +62,10 @@ export type OpenedNode = NodeCode &
     readonly submission: Submission;
     /** The main file of a script. */
     readonly source: GradedSource | undefined;
-    /** Starts another copy of the node, which passes on what it prints. `close` stops it, too. */
+    /**
+     * Starts another copy of the node, which passes on what it prints, and goes on after a step
+     * that fails. `close` stops it, too.
+     */
     readonly openPrinting: (print: PrintListener) => Promise<JsonNode>;
     /** Stops the processes at once, and then removes their folders. It may be called again. */
     readonly close: () => Promise<void>;
@@ -104,7 +107,7 @@ export async function startNode(
   async function openPrinting(print: PrintListener): Promise<JsonNode> {
     const copy =
       code.kind === 'program'
-        ? new PrintingProcess(code.submitted, print)
+        ? new PrintingProcess(code.submitted, print, { survivesViolations: true })
         : await Sandbox.load(await bundleSubmission(code.submitted), print);
     copies.push(copy);
     return copy;

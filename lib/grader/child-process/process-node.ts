@@ -235,7 +235,8 @@ export class ProcessNode extends JsonNode {
 
     const start = performance.now();
     try {
-      const answer = this.parseAnswer(process.ask(request, this.limits.secondsPerAnswer));
+      const line = process.ask(request, this.limits.secondsPerAnswer);
+      const answer = parseAnswer(line, (text) => this.parse(text));
       if (isInit) {
         this.starts += 1;
         this.startsMs += performance.now() - start;
@@ -273,18 +274,6 @@ export class ProcessNode extends JsonNode {
 
     this.fullDisk ??= fullDisk;
     this.throwIfDiskWasFull();
-  }
-
-  private parseAnswer(line: string): NodeAnswer {
-    const problem = () =>
-      `expected {"state": …, "effects": […]}, but the program printed: ${truncateOutput(line)}`;
-    try {
-      const answer = this.parse(line);
-      if (isAnswer(answer)) return answer;
-    } catch (error) {
-      throw error instanceof SyntaxError ? new StrayOutput(problem()) : error;
-    }
-    throw new ProtocolViolation(problem());
   }
 
   /** Throws unless the verifier gives the same answer to the request. */
@@ -367,6 +356,19 @@ const carefulRequests = 200;
  */
 const isVerified = (request: number): boolean =>
   request % (request < carefulRequests ? 2 : 20) === 0;
+
+/** Throws ProtocolViolation unless `parse` finds an answer in the line. */
+export function parseAnswer(line: string, parse: (line: string) => unknown): NodeAnswer {
+  const problem = () =>
+    `expected {"state": …, "effects": […]}, but the program printed: ${truncateOutput(line)}`;
+  try {
+    const answer = parse(line);
+    if (isAnswer(answer)) return answer;
+  } catch (error) {
+    throw error instanceof SyntaxError ? new StrayOutput(problem()) : error;
+  }
+  throw new ProtocolViolation(problem());
+}
 
 function isAnswer(value: unknown): value is NodeAnswer {
   if (!isObject(value) || !('state' in value) || !isObject(value.state)) return false;
