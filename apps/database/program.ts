@@ -13,6 +13,7 @@ import {
 import { UsageError } from '../../lib/terminal/flags.ts';
 import { formatPageCommand } from '../../lib/terminal/format-command.ts';
 import { LogJsonCache } from './log-json-cache.ts';
+import type { Print } from './prints.ts';
 
 const secondsPerAnswer = 10;
 
@@ -22,13 +23,15 @@ export class ProgramFailed extends UsageError {}
 /** The program ends with this process, however that ends. */
 export class ProgramNode implements RaftNode {
   private readonly command: string;
+  private readonly print: Print;
   private readonly process: ProgramProcess;
   /** Each node has its own cache, because in a replay one program plays every node. */
   private readonly logCaches = new Map<NodeId, LogJsonCache>();
 
-  /** Runs a shell command in the current folder. */
-  constructor(command: string) {
+  /** Runs a shell command in the current folder. `print` gets its standard error. */
+  constructor(command: string, print: Print) {
     this.command = command;
+    this.print = print;
     this.process = new ProgramProcess({ command, folder: process.cwd() });
   }
 
@@ -67,6 +70,9 @@ export class ProgramNode implements RaftNode {
       throw new ProgramFailed(
         `The program '${this.command}' failed on ${requestType}: ${reason}${advice}`,
       );
+    } finally {
+      const printed = this.process.takeStderr();
+      if (printed !== '') this.print(printed);
     }
   }
 }

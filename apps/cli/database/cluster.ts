@@ -27,15 +27,17 @@ import {
 } from '../../database/started-nodes.ts';
 import { tryLock } from '../../../lib/files/lock.ts';
 import { describeClusterAvailability } from '../../database/cluster-status.ts';
+import { printsPathOf } from '../../database/prints.ts';
 import { ClusterProcesses } from '../../database/processes.ts';
 import { findCrossOriginProblem, plainTextHeaders } from '../../database/cross-origin.ts';
 import { formatCommand } from '../../../lib/terminal/format-command.ts';
+import { list } from '../../../lib/trace/format-values.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { resolveInProject } from '../common/project.ts';
 import { createSubcommand, UsageError, positiveIntegerUpTo } from '../../../lib/terminal/flags.ts';
 import { Client } from '../../database/client.ts';
 import type { NodeFlags } from './node.ts';
-import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
+import { hasCustomNode, loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 
 const nodeNames = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
 
@@ -131,6 +133,12 @@ async function runCluster(flags: Flags): Promise<void> {
   process.on('SIGINT', shutDown).on('SIGTERM', shutDown).on('SIGHUP', shutDown);
   process.stdout.once('error', shutDown);
 
+  // This comes first, because the prints help most if the nodes fail or elect no leader.
+  if (flags.own || hasCustomNode(flags)) {
+    const files = members.map((id) => printsPathOf(flags.data, id));
+    console.log(`What your node prints is kept in ${list(files)}.`);
+  }
+
   for (const id of members) {
     const refusal = describeDeletedNode(flags.data, id);
     if (refusal === undefined) processes.start(id);
@@ -157,9 +165,11 @@ async function runCluster(flags: Flags): Promise<void> {
  * report the same mistake.
  */
 async function prepareCluster(flags: Flags) {
+  const ignorePrints = () => undefined;
+
   // `--own` runs a Raft that is built from the student's exercises.
   if (!flags.own) {
-    const { canChangeMembers, stop } = await loadChosenNode(flags);
+    const { canChangeMembers, stop } = await loadChosenNode(flags, ignorePrints);
     stop();
     return { ...(await openClusterFolder(flags)), canChangeMembers, nodeFile: flags.node };
   }
@@ -169,7 +179,7 @@ async function prepareCluster(flags: Flags) {
   const saveRules = await prepareStudentRaft(flags.data);
   const opened = await openClusterFolder(flags);
   const nodeFile = saveRules();
-  const { canChangeMembers } = await loadChosenNode({ node: nodeFile });
+  const { canChangeMembers } = await loadChosenNode({ node: nodeFile }, ignorePrints);
   return { ...opened, canChangeMembers, nodeFile };
 }
 

@@ -7,6 +7,8 @@ import { Option } from 'commander';
 import { supportsMembershipChanges, probeForSessions } from '../../database/abilities.ts';
 import { adaptToDatabase } from '../../database/adapter.ts';
 import { limitedDatabase } from '../../database/limits.ts';
+import type { Print } from '../../database/prints.ts';
+import { capturePrints, redirectPrints } from '../../database/prints.ts';
 import { ProgramFailed, ProgramNode } from '../../database/program.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { nodeIn } from '../../../lib/node/exports.ts';
@@ -16,6 +18,9 @@ export interface CustomNodeFlags {
   readonly node?: string;
   readonly exec?: string;
 }
+
+export const hasCustomNode = ({ node, exec }: CustomNodeFlags): boolean =>
+  node !== undefined || exec !== undefined;
 
 export const nodeOption = (): Option =>
   new Option('--node <file>', 'use your own TypeScript node instead of our rules');
@@ -35,17 +40,33 @@ interface ChosenNode {
 
 /**
  * Throws UsageError if a custom node is missing or fails at once, or ProgramFailed if the failure
- * is that of an `--exec` program.
+ * is that of an `--exec` program. `print` gets what a custom node prints once it is loaded.
  */
-export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Promise<ChosenNode> {
+export async function loadChosenNode(
+  { node: file, exec }: CustomNodeFlags,
+  print?: Print,
+): Promise<ChosenNode> {
   if (file !== undefined && !existsSync(file)) {
     throw new UsageError(`The file ${file} does not exist.`);
   }
 
-  const program = exec === undefined ? undefined : new ProgramNode(exec);
+  if (file !== undefined && /\.(py|go)$/i.test(file)) {
+    throw new UsageError(
+      `\`--node\` takes only TypeScript or JavaScript. To run ${file}, use \`--exec\` to give the command that starts it.`,
+    );
+  }
+
+  // The probes below play a made-up cluster, whose prints would mislead.
+  let isProbing = true;
+  const printAfterProbes: Print = (text) => {
+    if (!isProbing) print?.(text);
+  };
+
+  const program = exec === undefined ? undefined : new ProgramNode(exec, printAfterProbes);
   const stop = () => program?.stop();
   try {
-    const customNode = file === undefined ? program : await loadNodeFile(file);
+    const customNode =
+      file === undefined ? program : await loadNodeFile(file, print && printAfterProbes);
     // With neither flag, the reference rules run, within the size limits of a real database.
     if (!customNode) return { rules: limitedDatabase, canChangeMembers: true, stop };
 
@@ -54,6 +75,7 @@ export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Pro
     const rules: RaftNode = probeForSessions(customNode) ? customNode : adaptToDatabase(customNode);
     // The fields of any initial state show whether the node can change the members.
     const sampleState = rules.init('A', ['B', 'C']);
+    isProbing = false;
     return { rules, canChangeMembers: supportsMembershipChanges(sampleState), stop };
   } catch (error) {
     stop();
@@ -64,7 +86,12 @@ export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Pro
   }
 }
 
-async function loadNodeFile(file: string): Promise<RaftNode> {
-  const { loadTrusted } = await import('../../../lib/grader/in-process/trusted.ts');
-  return nodeIn(await loadTrusted(file), 'database');
+/** Without `print`, the node prints to the terminal. */
+async function loadNodeFile(file: string, print: Print | undefined): Promise<RaftNode> {
+  const trusted = await import('../../../lib/grader/in-process/trusted.ts');
+  if (!print) return nodeIn(await trusted.loadTrusted(file), 'database');
+
+  const runFile = await trusted.compileTrusted(file);
+  const exports = capturePrints(() => runFile({}), print);
+  return redirectPrints(nodeIn(exports, 'database'), print);
 }

@@ -6,11 +6,12 @@ import { join } from 'node:path';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { fixedMembersMessage } from '../../database/abilities.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
+import { createPrintsWriter, printsPathOf } from '../../database/prints.ts';
 import { startDatabaseNode } from '../../database/start.ts';
 import { addStartedNode, describeDeletedNode } from '../../database/started-nodes.ts';
 import { createSubcommand, UsageError } from '../../../lib/terminal/flags.ts';
 import type { CustomNodeFlags } from './custom-node.ts';
-import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
+import { hasCustomNode, loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 import { resolveInProject } from '../common/project.ts';
 
 export interface NodeFlags extends CustomNodeFlags {
@@ -35,7 +36,9 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
   const refusal = describeDeletedNode(flags.data, name);
   if (refusal !== undefined) throw new UsageError(refusal);
 
-  const { rules, canChangeMembers } = await loadChosenNode(flags);
+  const printsPath = printsPathOf(flags.data, name);
+  const print = createPrintsWriter(printsPath, (text) => console.log(text));
+  const { rules, canChangeMembers } = await loadChosenNode(flags, print);
 
   // A node that knows nothing of membership changes would assume that it is a voter, and disturb
   // the others with elections.
@@ -73,4 +76,10 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
     ...(flags.losesUnsynced && { losesUnsynced: true }),
   }).catch(exitWithError);
   addStartedNode(flags.data, name);
+  if (!hasCustomNode(flags)) return;
+
+  // This creates the file, so that it can be followed before the node prints anything.
+  print('');
+  // `cluster` names the files itself.
+  if (!process.connected) console.log(`What your node prints is kept in ${printsPath}.`);
 }

@@ -84,7 +84,7 @@ export async function confineProgram(
   if (tool === undefined) {
     const missingTool = isGo ? 'go' : pythonCommandNames()[0];
     throw new NotRunError(
-      `The program ${name} needs \`${missingTool}\`, which was not found on this computer. Install \`${missingTool}\`, and then grade again.`,
+      `The program ${name} needs \`${missingTool}\`, which was not found on this computer. Install \`${missingTool}\`, and then try again.`,
     );
   }
 

@@ -119,7 +119,7 @@ export async function openSubmissionAtPath(path: string, scope: GradingScope): P
     return openSourceFile(title, path, item, scope);
   }
   throw new SubmissionRefusedError(
-    `The file ${title} is not a TypeScript, JavaScript, or zip file. To grade a program in another language, pass its folder, and use \`--exec\` to give the command that starts it.`,
+    `The file ${title} is not a TypeScript, JavaScript, Python, Go, or zip file. For a program in another language, pass its folder, and use \`--exec\` to give the command that starts it.`,
   );
 }
 

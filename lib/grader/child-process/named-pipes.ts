@@ -154,9 +154,10 @@ export class NamedPipes implements Pipes {
   }
 
   errors(): string {
-    const bytes = Buffer.allocUnsafe(maxOutputBytes);
-    const start = Math.max(0, this.countErrorBytes() - maxOutputBytes);
-    return bytes.toString('utf8', 0, readSync(this.errorFile, bytes, 0, maxOutputBytes, start));
+    const size = this.countErrorBytes();
+    const bytes = Buffer.allocUnsafe(Math.min(size, maxOutputBytes));
+    const length = readSync(this.errorFile, bytes, 0, bytes.length, size - bytes.length);
+    return bytes.toString('utf8', 0, length);
   }
 
   stop(): void {

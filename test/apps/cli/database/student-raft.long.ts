@@ -2,7 +2,7 @@
 // (persistence) is solved. The commands come from that lesson and from docs/database-own-node.md.
 // `cluster.type(input, pattern)` types the input, and asserts that matching output follows.
 
-import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, writeFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tape';
 import test from 'tape';
@@ -113,11 +113,14 @@ test("a student's cluster keeps a key through crashes, and keeps the rules it st
     '',
     /your Raft from chapter 8[^]*Our code is used for send-heartbeats, because[^]*Type a command/,
   );
-  // "To check the run afterward: npx raft-notebook replay …", and later "my own count".
-  t.match(greeting, /To check the run[^]*my own count/, "it runs the student's chapter 3");
+  t.match(greeting, /prints is kept in data.own.A\.prints\.txt, .*B.*, and .*C\.prints\.txt/);
 
   // The key survives a crash of the leader, which is named in a line such as "B leads term 1."
   const [, leader] = [...greeting.matchAll(/(\w) leads/g)].at(-1);
+  const prints = readFileSync(join(project, `data/own/${leader}.prints.txt`), 'utf8');
+  t.match(prints, /^my own count$/m, "it runs the student's chapter 3");
+  t.doesNotMatch(greeting, /my own count/, 'the prints stay out of the terminal');
+
   // "B has ended. … A leads term 2.\n1"
   await cluster.type(lessonInput.replace('A', leader), /has ended[^]*^(get x: )?1$/m);
   await cluster.stop('SIGINT');

@@ -33,7 +33,7 @@ test('a submission without an exercise gets 0 points, and is told what was expec
       path: join(folderWithoutExercise, 'my-voting.md'),
       // The wildcard stands for "To grade a program in another language, pass its folder, and use".
       problem:
-        /is not a TypeScript, JavaScript, or zip file\. .* `--exec` to give the command that starts it\.$/,
+        /is not a TypeScript, JavaScript, Python, Go, or zip file\. .* `--exec` to give the command that starts it\.$/,
     },
     {
       // The folder exists, so it is the student who has left out the file.
