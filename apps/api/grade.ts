@@ -36,12 +36,17 @@ import type { StateFor } from './states.ts';
 
 /**
  * What to grade against: a chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`,
- * `'figure-2,prevote'`), a milestone of the capstone (`'capstone-elect'`), or the path of your own
- * chapter's folder (`'./21-witness'`), whose code then runs without a sandbox.
+ * `'figure-2,prevote'`), `'capstone'` or one of its milestones (`'capstone-elect'`), or the path of
+ * your own chapter's folder (`'./21-witness'`), whose code then runs without a sandbox.
  */
 export type Against = number | string;
 
-/** Returns the assignment that a user means. Throws if there is no such assignment. */
+export const capstone = 'capstone';
+
+/**
+ * Returns the assignment that a user means. The whole capstone means its last milestone, which
+ * demands all that the others do. Throws if there is no such assignment.
+ */
 export function assignmentOf(against: Against): Assignment {
   const input = String(against);
   if (/[\\/]/.test(input)) return loadOwnChapter(input);
@@ -49,7 +54,7 @@ export function assignmentOf(against: Against): Assignment {
   // A number or a name never loads an own chapter, but finds one that was named by its path.
   const assignment =
     findChapterOrFeatures(input) ??
-    milestones.find(({ name }) => name === input) ??
+    milestones.findLast(({ name }) => input === name || input === capstone) ??
     findLoadedOwnChapter(input);
   if (assignment) return assignment;
 
@@ -99,8 +104,6 @@ const toGrade = (report: Report): Grade => ({
   ok: report.tests.every(isPassed),
   text: formatTextReport(redactHiddenTests(report)),
 });
-
-const capstone = 'capstone';
 
 const listStages = (against: Against) =>
   against === capstone ? milestones : [assignmentOf(against)];

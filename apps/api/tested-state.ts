@@ -15,7 +15,7 @@ type Counter = 'currentTerm' | 'commitIndex' | 'lastApplied';
 /** The capstone's first milestone has the counters of chapter 3; the others, of chapter 4. */
 type ReferenceState<Name extends number | string> = Name extends `capstone-${infer Milestone}`
   ? StateFor<Milestone extends 'elect' ? 3 : 4>
-  : StateFor<Name>;
+  : StateFor<Name extends 'capstone' ? 4 : Name>;
 
 /** A NodeState in which a counter is required if our solution's state requires it. */
 export type TestedState<Name extends number | string> = NodeState &

@@ -46,3 +46,6 @@ export const challengePage = (name: string): string => `challenges/${name}.html`
 /** The lesson of the capstone (the final project), and its starter file for TypeScript. */
 export const capstoneLesson = 'chapters/capstone/README.md';
 export const capstoneStarter = 'starters/capstone/raft.ts';
+
+/** A student's own tests of their capstone, from the top of their project. */
+export const capstoneTestFile = 'tests/capstone.test.ts';

@@ -175,6 +175,16 @@ function findImportedPath(syntax: SyntaxTreeNode): string | undefined {
 }
 
 /** Guesses whether a source text defines a node, to choose among files without running them. */
-export const looksLikeNode = (text: string): boolean =>
-  mentionsIdentifier(text, 'nodeFromRules') ||
-  (mentionsIdentifier(text, 'init') && mentionsIdentifier(text, 'step'));
+export function looksLikeNode(text: string): boolean {
+  if (hasOnlyTests(text)) return false;
+  if (mentionsIdentifier(text, 'nodeFromRules')) return true;
+  return mentionsIdentifier(text, 'init') && mentionsIdentifier(text, 'step');
+}
+
+/**
+ * Whether a source text tests a node through `underTest`, and can't be a node itself, because it
+ * has neither an `export` nor CommonJS's `exports`.
+ */
+export const hasOnlyTests = (text: string): boolean =>
+  mentionsIdentifier(text, 'underTest') &&
+  !['export', 'exports'].some((word) => mentionsIdentifier(text, word));

@@ -1,9 +1,12 @@
 // `raft-notebook test` runs one suite, but a glob such as `*/course.ts` can name several. This
-// refuses such a command line, and offers a command that runs the suites one after the other.
+// refuses such a command line, and offers a command that runs the suites one after the other. It
+// also refuses a suite where `test capstone` expects a node.
 
 import { isSuiteArgument } from '../../api/ignored-submission.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
+import { resolveInProject } from '../common/project.ts';
+import { capstoneName } from '../common/target.ts';
 
 /** `paths` are the positional arguments, and `allArgs` is everything after `test`, with flags. */
 export function refuseSeveralSuites(paths: readonly string[], allArgs: readonly string[]): void {
@@ -21,5 +24,15 @@ export function refuseSeveralSuites(paths: readonly string[], allArgs: readonly 
   throw new UsageError(
     `This command runs only one suite at a time, but you passed ${suites.length}. To run them all:\n` +
       `  printf '%s\\0' ${quotedSuites} | xargs -0 -I {} ${commandForEach}`,
+  );
+}
+
+/** `test capstone` finds its suite by itself. `paths` are the arguments that follow `capstone`. */
+export function refuseSuiteAsCapstone(paths: readonly string[]): void {
+  const suite = paths.find(isSuiteArgument);
+  if (suite === undefined) return;
+
+  throw new UsageError(
+    `The file ${suite} has tests, not a node. To run them on your capstone:\n  ${formatCommand('test')} ${quoteForShell(suite)} ${quoteForShell(resolveInProject(capstoneName) || '.')}`,
   );
 }

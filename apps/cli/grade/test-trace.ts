@@ -28,6 +28,8 @@ import { resolveInProject } from '../common/project.ts';
 export interface Replayer {
   readonly node: RaftNode;
   readonly title: string;
+  /** For a user's node, the arguments that name it on a command line. */
+  readonly nodeArguments?: readonly string[];
 }
 
 interface StoredRun {
@@ -98,6 +100,7 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
     ...describeReplayMismatch(trace, mismatch).split('\n'),
     `See the recorded step: ${formatCommand('run')} ${formatTraceArguments(stored)} --step ${mismatch.step}`,
     'This difference is not necessarily a bug. A correct node with a different design might not match the recording either.',
+    ...suggestPlayingOn(stored, replayer),
     replayer.node === defaultReplayer.node
       ? suggestOtherNode(stored)
       : `To find out whether a node is correct, use \`${formatCommand('grade')}\`.`,
@@ -119,6 +122,16 @@ function describeSuccess(trace: Trace): string[] {
     notes.push(`The recording says that this run violates "${brokenProperty}".`);
   }
   return notes;
+}
+
+/** A repaired node differs from the recording of its failure, so an exact replay can't pass. */
+function suggestPlayingOn(stored: StoredRun, { nodeArguments }: Replayer): string[] {
+  if (!nodeArguments) return [];
+
+  const args = [formatTraceArguments(stored), ...nodeArguments.map(quoteForShell)];
+  return [
+    `If you have changed the node since this run, see what it does with the same events: ${formatCommand('run')} ${args.join(' ')}`,
+  ];
 }
 
 /** A trace doesn't say which file's node recorded it, so the suggested command is a guess. */

@@ -56,4 +56,4 @@ export const buildEditorTsconfig = (...include: string[]) =>
     'ts-node': { compilerOptions: { module: 'commonjs', rootDir: '..' } },
   });
 
-const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+export const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;

@@ -2,12 +2,13 @@
 // that could be the student's work. The assigned file counts, unless it is untouched. Failing that,
 // the only candidate counts. We never guess: candidates that these rules don't separate are "tied".
 
+import { hasOnlyTests } from '../../../lib/exercise/module-outline.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { restoreUploadName } from './canvas.ts';
 import type { LocatedFile } from './contents.ts';
 import { byLatestUpload, createDoubt, NeedsRepairError } from './items.ts';
-import { originalStemOf, peekAtSubmittedFile, stemOf } from './sources.ts';
+import { isScriptFileName, originalStemOf, peekAtSubmittedFile, stemOf } from './sources.ts';
 
 /** We read at most this many files when we look for a student's work. */
 export const maxCandidateFiles = 100;
@@ -49,8 +50,9 @@ export const hasStem = (found: LocatedFile, stems: readonly string[]): boolean =
   stems.includes(originalStemOf(bareNameOf(found)));
 
 /**
- * Reads the files that may be candidates, those with an assigned name first. Throws
- * NeedsRepairError if there are too many, and no such name shows which of them matters.
+ * Reads the files that may be candidates, those with an assigned name first. A student's test is
+ * none, whatever its name. Throws NeedsRepairError if there are too many files, and no assigned
+ * name shows which of them matters.
  */
 export async function readCandidates(
   files: readonly LocatedFile[],
@@ -67,6 +69,7 @@ export async function readCandidates(
   const candidates: CandidateFile[] = [];
   for (const found of [...new Set([...named, ...files])].slice(0, maxCandidateFiles)) {
     const { text, problem } = await peekAtSubmittedFile(found.file);
+    if (isScriptFileName(found.file.name) && hasOnlyTests(text)) continue;
     candidates.push({ found, text: text.trim(), isUnreadable: problem !== undefined });
   }
   return candidates;

@@ -3,7 +3,11 @@
 // folder into uploads as if it were a class, and ask how many of them look like separate work.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
+import {
+  hasOnlyTests,
+  listImportedPaths,
+  looksLikeNode,
+} from '../../../lib/exercise/module-outline.ts';
 import { isCalledExercise, isChapterName, findChapterInPath } from './choose-exercise.ts';
 import { maxCandidateFiles } from './choose-file.ts';
 import type { StudentUpload } from './class-download.ts';
@@ -170,10 +174,11 @@ async function mayHoldWork(
     return chapters.some(({ name }) => named === undefined || named.name === name);
   });
   for (const found of sources.slice(0, maxCandidateFiles)) {
-    if (isCalledExercise(found) || isCalledRaft(found)) return true;
-
     const { text } = await peekAtSubmittedFile(found.file);
     const language = languageOf(found.file.name) ?? 'TypeScript';
+    if (language === 'TypeScript' && hasOnlyTests(text)) continue;
+    if (isCalledExercise(found) || isCalledRaft(found)) return true;
+
     const looksLikeWork = language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language];
     if (looksLikeWork(text)) return true;
   }

@@ -3,6 +3,7 @@
 
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { hasOnlyTests } from '../../../lib/exercise/module-outline.ts';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { readCapstoneStarters, listAllStarterTexts } from '../intake/choose-program.ts';
 import { listGoCompanionPaths } from './go-files.ts';
@@ -31,4 +32,5 @@ export const findBegunCapstoneFile = (folder: string): string | undefined =>
     .map(([name]) => join(folder, name))
     .filter((file) => existsSync(file))
     .filter((file) => !isUnchangedStarter(file))
+    .filter((file) => !hasOnlyTests(readSavedTextOrEmpty(file)))
     .sort((one, other) => lastSaveMs(other) - lastSaveMs(one))[0];

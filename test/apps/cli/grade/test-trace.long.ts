@@ -78,6 +78,7 @@ test('our trace repeats with a correct node, and otherwise shows the first diffe
     withBad,
     /Step 2 .* state.votedFor:\n +recorded: "A"\n +replayed: null\n[^]*a different design might not match/,
   );
+  t.match(withBad, /the same events: npx raft-notebook run ours.trace.jsonl bad.ts$/m);
   // 'Step 2 (B receives RequestVote from A) differs in error: … replayed: "oops"'
   t.match(withThrowing, /Step 2 [^]*oops/);
 });
