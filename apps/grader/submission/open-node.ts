@@ -207,9 +207,10 @@ async function openExerciseOrFullRaft(
     });
   }
 
-  // Beside a capstone in Python or Go, the untouched raft.ts can pass for the exercise.
+  // Beside a capstone in Python or Go, an untouched or abandoned raft.ts can pass for the exercise.
   const [found] = exercise.exercises.values();
   const text = mainSourceOf(found?.submitted)?.text;
-  const isMistaken = exercise.chosenPath !== path && text !== undefined && isBlankStarter(text);
-  return isMistaken ? openFullRaft(path, scope, commandFor) : exercise;
+  const isUntouched = exercise.chosenPath !== path && text !== undefined && isBlankStarter(text);
+  const isOwnCapstone = scope.isUsersOwn && exercise.chosenPath === join(path, 'raft.ts');
+  return isUntouched || isOwnCapstone ? openFullRaft(path, scope, commandFor) : exercise;
 }

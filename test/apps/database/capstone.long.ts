@@ -67,6 +67,8 @@ for (const { language, flags, options } of nodes) {
         t.deepEqual(await readAllKeys(client), values, 'after a restart');
       });
 
+      t.ok(existsSync(join(data, 'A.prints.txt')), 'a node has a file for its prints');
+
       // The steps that the clusters have recorded can be replayed.
       const replay = runCli('replay', '--data', data, ...flags);
       t.match(replay.output, /^The rules reproduce all/);

@@ -102,6 +102,7 @@ test('in the project, the language that was saved last counts', needsPython, asy
 
   utimesSync(join(path, 'raft.ts'), 2000, 2000);
   t.equal(await findLanguage({ path, project: path }), 'Python');
+  t.equal(await findLanguage({ path, project: path, assignment: voting }), 'Python');
 
   utimesSync(join(path, 'raft.py'), 1000, 1000);
   t.equal(await findLanguage({ path, project: path }), 'TypeScript');
