@@ -54,11 +54,19 @@ longTest('the example gets the checks of the milestone for which it is run', asy
 
   const beforeDisk = await runExample(replicate, withoutDisk);
   const withDisk = await runExample(restart, withoutDisk);
-  const withoutLog = await runExample(elect, elect.node);
 
   t.equal(beforeDisk.status, 'passed', 'Replicate needs no disk');
   t.equal(withDisk.status, 'failed', 'Restart does');
-  t.equal(withoutLog.status, 'failed', 'a node that only elects commits nothing');
+});
+
+longTest('a node that only elects fails the example, at the line that waits for it', async (t) => {
+  const lines = capstoneTestFiles[capstoneTestFile].split('\n');
+  const lineOfCommit = lines.findIndex((line) => line.includes("run.commit('x=1')")) + 1;
+
+  const { status, details } = await runExample(elect, elect.node);
+
+  t.equal(status, 'failed');
+  t.equal(details, `in the test at ${capstoneTestFile}:${lineOfCommit}`);
 });
 
 /** With these two words, any other script would pass for a node. */
