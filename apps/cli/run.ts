@@ -1,12 +1,9 @@
 // `raft-notebook run 3` opens the stepper, which shows a run step by step in the terminal. Its
-// argument is a chapter or a trace, which is a recorded run. A trace is given by its path, or by
-// its name if it comes with the package.
+// first argument is a chapter, the capstone, or a trace, which is a recorded run. The second one is
+// the user's own node. Only the capstone has a default node: a trace never decides which code runs.
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
 import { isOwnChapterName } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { packageRoot } from '../../lib/files/root.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
 import { buildUnloadedChapter } from '../../lib/stepper/own-chapter.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
@@ -20,24 +17,22 @@ import type { ChapterFlags } from './common/open-chapter.ts';
 import {
   markSpoilers,
   openChapterWithFlags,
+  refuseBuildWithoutExec,
   refuseChallengeAndLogs,
   withChapterFlags,
 } from './common/open-chapter.ts';
-
-/**
- * The folders in traces/ whose runs can be opened by name: myths (misconceptions about Raft), runs
- * that show the harm of violating a property, and runs of etcd.
- */
-const namedTraceFolders = ['myths', 'harm', 'etcd'];
+import { parseTarget } from './common/target.ts';
 
 const stepperCommand = withStepperFlags(
   createSubcommand(
     'run',
-    'Steps through the scenarios of a chapter or through a recorded run. It can also start a challenge, in which you control the network. Press ? to see the keyboard shortcuts.',
-  ).argument(
-    '<what>',
-    'a chapter, such as 3, voting, or the folder of your own chapter; a trace file; the name of a myth (a run that disproves a misconception); or the name of a run that the grader mentions',
-  ),
+    'Steps through the scenarios of a chapter, a recorded run, or a cluster of your own nodes. It can also start a challenge, in which you control the network. Press ? to see the keyboard shortcuts.',
+  )
+    .argument(
+      '<what>',
+      'a chapter, such as 3, voting, or the folder of your own chapter; capstone, or one of its milestones; a trace file; the name of a myth (a run that disproves a misconception); or the name of a run that the grader mentions',
+    )
+    .argument('[node...]', 'the file or folder with your own node, in any language'),
 );
 
 interface Flags extends ChapterFlags {
@@ -49,30 +44,63 @@ export const command = withChapterFlags(stepperCommand)
     '--chapter <folder>',
     "explain a trace of an instructor's own chapter with the rules in this folder",
   )
-  .action(async (target: string, { chapter: chapterFlag, ...flags }: Flags) => {
-    const traceFile = findTraceFile(target);
-    if (traceFile === undefined) {
-      if (chapterFlag !== undefined) {
-        throw new UsageError(
-          '`--chapter` can only be used with a trace file. To open a chapter, pass it as the argument.',
-        );
-      }
-      return openChapterWithFlags(await loadNamedChapter(target), flags);
-    }
+  .action(async (what: string, rest: string[], { chapter: chapterFlag, ...flags }: Flags) => {
+    const target = parseTarget('run', [what, ...rest]);
+    const { node } = target;
+    if (target.kind === 'trace') return runTrace(target.file, node, chapterFlag, flags);
 
-    const chapterOnlyFlag = (['own', 'exercise'] as const).find((flag) => flags[flag]);
-    if (chapterOnlyFlag) {
+    if (chapterFlag !== undefined) {
       throw new UsageError(
-        `\`--${chapterOnlyFlag}\` can only be used with a chapter, not with a recorded run.`,
+        '`--chapter` can only be used with a trace file. To open a chapter, pass it as the argument.',
       );
     }
-    refuseChallengeAndLogs(flags, 'a recorded run');
+    if (target.kind === 'capstone') {
+      refuseChapterFlags(flags, 'the capstone');
+      const { runCapstone } = await import('./run-node.ts');
+      return runCapstone(target.milestone, node, flags);
+    }
 
-    const chapter = await (chapterFlag === undefined
-      ? loadChapterOfTrace(traceFile)
-      : loadNamedChapter(chapterFlag));
-    return openStepper(markSpoilers(chapter), { ...flags, trace: traceFile });
+    const chapter = await (target.kind === 'chapter'
+      ? loadChapterByName(target.name)
+      : loadNamedChapter(target.folder));
+    if (node === undefined) return openChapterWithFlags(chapter, flags);
+
+    if (typeof flags.exercise === 'string') {
+      throw new UsageError(`Both ${node} and \`--exercise\` name a node. Remove one of them.`);
+    }
+    return openChapterWithFlags(chapter, { ...flags, exercise: node });
   });
+
+async function runTrace(
+  file: string,
+  node: string | undefined,
+  chapterFlag: string | undefined,
+  flags: ChapterFlags,
+): Promise<void> {
+  refuseChapterFlags(flags, 'a recorded run');
+  refuseBuildWithoutExec(flags);
+
+  const chapter = await (chapterFlag === undefined
+    ? loadChapterOfTrace(file)
+    : loadNamedChapter(chapterFlag));
+  if (node === undefined && flags.exec === undefined) {
+    return openStepper(markSpoilers(chapter), { ...flags, trace: file });
+  }
+
+  const { runTraceOnNode } = await import('./run-node.ts');
+  return runTraceOnNode(file, chapter, node ?? '.', flags);
+}
+
+/** `subject` names what the user has asked for instead of a chapter. */
+function refuseChapterFlags(flags: ChapterFlags, subject: string): void {
+  const chapterOnlyFlag = (['own', 'exercise'] as const).find((flag) => flags[flag]);
+  if (chapterOnlyFlag) {
+    throw new UsageError(
+      `\`--${chapterOnlyFlag}\` can only be used with a chapter, not with ${subject}. To run your node, pass its path as the second argument.`,
+    );
+  }
+  refuseChallengeAndLogs(flags, subject);
+}
 
 /** Loads one of our chapters, or runs the code of the own chapter that the user has named. */
 async function loadNamedChapter(input: string): Promise<Chapter> {
@@ -84,21 +112,6 @@ async function loadNamedChapter(input: string): Promise<Chapter> {
   const chapter = loadOwnChapter(path);
   rehearseChapter(chapter);
   return chapter;
-}
-
-/** Returns undefined if the argument names no trace, and so should be a chapter. */
-function findTraceFile(target: string): string | undefined {
-  if (statSync(target, { throwIfNoEntry: false })?.isFile()) return target;
-
-  const hasTraceExtension = /\.jsonl?(\.gz)?$/i.test(target);
-  if (hasTraceExtension) throw new UsageError(`The file ${target} does not exist.`);
-
-  const fileName = `${target}.trace.jsonl`;
-  for (const name of namedTraceFolders) {
-    const folder = join(packageRoot, 'traces', name);
-    if (existsSync(folder) && readdirSync(folder).includes(fileName)) return join(folder, fileName);
-  }
-  return undefined;
 }
 
 /** Loads the chapter whose rules explain the steps of a trace. */

@@ -1,11 +1,9 @@
-// Lets the stepper, our viewer for runs, show a chapter's scenarios with a student's node in
-// place of ours. A scenario is a scripted run. We record it with our node, and then repeat its
-// timeouts, requests, and faults with the student's. The result is an "opening": the options with
-// which the stepper is opened.
+// Lets the stepper, our viewer for runs, show a student's node in place of ours. A scenario is a
+// scripted run of a chapter. We record it with our node, and then repeat its timeouts, requests,
+// and faults with the student's. The result is an "opening": the options with which the stepper is
+// opened.
 
-import { readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { loadPrintCapturer } from '../../lib/grader/diagnose/printed-output.ts';
+import { Printout, rememberPrints } from '../../lib/grader/diagnose/printed-output.ts';
 import { ThrownError } from '../../lib/student-code/errors.ts';
 import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import { isRecord } from '../../lib/node/canonical.ts';
@@ -18,6 +16,8 @@ import { findTodoLines } from '../../lib/exercise/gaps.ts';
 import { describeAuthorship } from '../../lib/exercise/authorship.ts';
 import { linkSubmittedSource, withExerciseText } from '../../lib/student-code/submitted.ts';
 import type { StepperOptions } from '../../lib/stepper/open.ts';
+import type { OwnNode } from '../../lib/stepper/own-node.ts';
+import { replayLesson } from '../../lib/stepper/own-node.ts';
 import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { recordScenario } from '../../lib/chapter/scenario.ts';
 import { listEditedRuleFiles } from '../../lib/chapter/edited-rules.ts';
@@ -29,50 +29,136 @@ import {
   readStoredTrace,
 } from '../../lib/stepper/edits/rerun.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
-import { quoteForShell, formatCommand } from '../../lib/terminal/format-command.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { buildOnEarlierExercises } from './submission/build-on-own-exercises.ts';
-import { isJunkFile, SubmissionRefusedError } from './intake/items.ts';
-import { requireSubmittedNode } from './submission/load.ts';
+import type { OpenedNode, OpenNodeOptions } from './submission/open-node.ts';
+import { openNode, startNode } from './submission/open-node.ts';
 import type { Submission } from './submission/types.ts';
-import { openSubmissionAtPath, exerciseTextOf } from './submission/submissions.ts';
+import { exerciseTextOf } from './submission/submissions.ts';
 
-/** With `own`, the exercise builds on the student's own earlier exercises, instead of on ours. */
-export async function loadOpeningFromFile(chapter: Chapter, file: string, { own = false } = {}) {
-  const submission = await openSubmissionAtPath(file, { chapters: [chapter] }).catch(
-    async (error: unknown) => {
-      if (!(error instanceof SubmissionRefusedError)) throw error;
-      throw (await adviseOnExternalProgram(file, chapter)) ?? error;
-    },
-  );
-  if (!own) return buildSubmissionOpening(chapter, { ...submission, title: file });
-  const built = await buildOnEarlierExercises(submission, chapter, file);
-  return buildSubmissionOpening(chapter, built.submission, describeAuthorship(built.authorship));
+type StudentView = OwnNode['exercise'];
+
+interface Opening extends Pick<StepperOptions, 'describeChanges'> {
+  readonly record: (scenario: Scenario) => Trace;
+  readonly exercise: StudentView;
 }
 
-/**
- * Builds the opening for a submission. The `notes` are put before each scenario's description. A
- * message of the scenario that the student's node does not send is not delivered.
- */
+interface ExerciseOptions extends Omit<OpenNodeOptions, 'path' | 'assignment' | 'adapt'> {
+  /** Builds the exercise on the student's own earlier exercises, instead of on ours. */
+  readonly own?: boolean;
+}
+
+/** Opens a chapter's exercise, or any other node, for that chapter. Close `opened` afterward. */
+export async function loadOpeningFromFile(
+  chapter: Chapter,
+  path: string,
+  { own = false, ...options }: ExerciseOptions = {},
+): Promise<Opening & { readonly opened: OpenedNode }> {
+  let notes: readonly string[] = [];
+  let filled: FilledExercise | undefined;
+
+  const adapt = async (found: Submission) => {
+    const isScript = found.exercises.get(chapter)?.submitted?.kind === 'script';
+    if (own && !isScript) {
+      throw new UsageError(`\`--own\` needs an exercise in TypeScript, which ${path} is not.`);
+    }
+
+    const built = own ? await buildOnEarlierExercises(found, chapter, path) : undefined;
+    if (built) notes = describeAuthorship(built.authorship);
+    filled = await fillInTodos(chapter, built?.submission ?? found);
+    return filled.completed;
+  };
+  const opened = await openNode({ ...options, path, assignment: chapter, adapt });
+
+  try {
+    const exercise = filled ?? (await fillInTodos(chapter, opened.submission));
+    return { ...(await buildOpening(chapter, opened, exercise, notes)), opened };
+  } catch (error) {
+    await opened.close();
+    throw error;
+  }
+}
+
+/** Builds the opening for a submission that has already been found. */
 export async function buildSubmissionOpening(
   chapter: Chapter,
   submission: Submission,
-  notes: readonly string[] = [],
-): Promise<Required<Omit<StepperOptions, 'write'>>> {
-  const { sandbox, unwritten, loaded } = await loadSandbox(chapter, submission);
+): Promise<Opening> {
+  const filled = await fillInTodos(chapter, submission);
+  return buildOpening(chapter, await startNode(filled.completed, chapter), filled, []);
+}
 
-  // In a checkout, the student may have edited our rules, too, so those may throw.
+/** Prepares a node that shares nothing with ours but the contract, such as a capstone. */
+export async function loadWholeNodeView(opened: OpenedNode): Promise<StudentView> {
+  const printout = new Printout();
+  const printing = await opened.openPrinting(printout.print);
+  const { node: remembering, ...capture } = rememberPrints(printing, printout);
+
+  const located = withErrorLocations(remembering, await loadTracedCopy(opened));
+  const node: RaftNode = {
+    init: (...args) => located.init(...args),
+    step(before, event) {
+      // Without `fired`, no step is explained with one of our rules.
+      const { state, effects } = located.step(before, event);
+      return { state, effects };
+    },
+  };
+  return { module: undefined, hidden: [], student: { node, byRule: undefined, ...capture } };
+}
+
+/** A script's traced copy is slower, but its errors have line numbers. */
+async function loadTracedCopy(opened: OpenedNode, text?: string): Promise<RaftNode | undefined> {
+  if (opened.kind !== 'script') return undefined;
+
+  const { program, map } = await bundleWithSourceMap(opened.submitted, text);
+  return Sandbox.loadTraced(program, map).catch(() => undefined);
+}
+
+/** Whether the node works on the chapter's state, so that its steps can be compared with ours. */
+function followsChapter(chapter: Chapter, { kind, node }: OpenedNode): boolean {
+  if (kind !== 'script') return false;
+  if (node.byRule()) return true;
+
+  const state: unknown = withErrorLocations(node, undefined).init('A', ['B', 'C']);
+  const fields = Object.entries(chapter.node.init('A', ['B', 'C']));
+  return isRecord(state) && fields.every(([name, value]) => value === undefined || name in state);
+}
+
+/** Returns our recording of a scenario. */
+export function readLesson(chapter: Chapter, scenario: Scenario): Trace {
+  // In a checkout, the student may have edited our rules, which could change the scenario.
   const edited = listEditedRuleFiles();
-  const reference = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
+  const stored =
+    chapter.own?.recorded?.(scenario) ??
+    (edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined);
+  return stored ?? recordScenario(guardIfEdited(chapter), scenario).trace;
+}
 
-  // A script's `traced` copy is slower, but its errors have line numbers.
-  const bundle =
-    loaded?.kind === 'script'
-      ? await bundleWithSourceMap(loaded, exerciseTextOf(submission, chapter))
-      : undefined;
-  const traced =
-    bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
-  const written = { node: sandbox, rules: sandbox.byRule() };
+/** Rules that the student has edited may throw. */
+function guardIfEdited(chapter: Chapter): Chapter {
+  const edited = listEditedRuleFiles();
+  return edited.length > 0 ? guardChapter(chapter, edited) : chapter;
+}
+
+/**
+ * The `notes` are put before each scenario's description. A message of the scenario that the
+ * student's node does not send is not delivered.
+ */
+async function buildOpening(
+  chapter: Chapter,
+  opened: OpenedNode,
+  { submission, unwritten }: FilledExercise,
+  notes: readonly string[],
+): Promise<Opening> {
+  if (!followsChapter(chapter, opened)) {
+    const exercise = await loadWholeNodeView(opened);
+    const own = { assignment: chapter, exercise };
+    return { exercise, record: (scenario) => replayLesson(own, readLesson(chapter, scenario)) };
+  }
+
+  const reference = guardIfEdited(chapter);
+  const traced = await loadTracedCopy(opened, exerciseTextOf(submission, chapter));
+  const written = { node: opened.node, rules: opened.node.byRule() };
   const completed = chapter.own ? withStandIns(chapter.node, written) : written;
   // The stepper explains a step with our rules. So a step lists the rules that fired only if our
   // node takes the same step.
@@ -82,14 +168,10 @@ export async function buildSubmissionOpening(
   );
 
   const play = (scenario: Scenario): RerunResult => {
-    // Edited rules could change the scenario, so then we prefer its stored trace.
-    const stored =
-      chapter.own?.recorded?.(scenario) ??
-      (edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined);
     const {
       header: { variant, ...header },
       steps,
-    } = stored ?? recordScenario(reference, scenario).trace;
+    } = readLesson(chapter, scenario);
     // The "lesson" is our recording of the scenario, which `rerunLesson` repeats with another node.
     const lesson = { header, steps };
     // A scenario may use a variant, an altered node. A correct exercise behaves like the chapter's
@@ -115,8 +197,12 @@ export async function buildSubmissionOpening(
 
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted?.kind === 'script' ? linkSubmittedSource(submitted) : undefined;
-  const printer = bundle && (await loadPrintCapturer(bundle.program));
-  const student = { node, byRule: completed.rules, printsIn: printer?.inStep };
+  const printout = new Printout();
+  const { printsIn, printsInInit } = rememberPrints(
+    await opened.openPrinting(printout.print),
+    printout,
+  );
+  const student = { node, byRule: completed.rules, printsIn, printsInInit };
   return {
     record: recordWithStudentNode,
     describeChanges,
@@ -125,7 +211,7 @@ export async function buildSubmissionOpening(
 }
 
 /**
- * Adds the file and the line to an error, which only the slower, `traced` copy of the node knows.
+ * Adds the file and the line to an error, which a script's `traced` copy knows.
  * Also refuses a faulty `init`.
  */
 function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftNode {
@@ -136,7 +222,11 @@ function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftN
     try {
       return call(node);
     } catch (error) {
-      if (!(error instanceof ThrownError)) throw error;
+      if (!(error instanceof Error)) throw error;
+      if (!(error instanceof ThrownError)) throw toError(error.message);
+
+      const [known] = error.locations;
+      if (known) throw toError(`${error.message} (${known.file}:${known.line})`);
 
       // Repeat the call on the traced copy, which should throw the same error with its location.
       try {
@@ -169,50 +259,26 @@ function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftN
   };
 }
 
-/**
- * If the path is a Python or Go program, or a folder with one, returns an error that says how to
- * grade it instead.
- */
-async function adviseOnExternalProgram(
-  path: string,
-  { name }: Chapter,
-): Promise<UsageError | undefined> {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  const files = stats?.isDirectory()
-    ? readdirSync(path)
-        .filter((name) => !isJunkFile({ name }))
-        .map((each) => join(path, each))
-    : [path];
-  // A Go file such as raft_test.go is not the program.
-  const file = stats && files.find((each) => /(\.py|(?<!_test)\.go)$/.test(each));
-  if (file === undefined) return undefined;
-
-  const { build, exec = '' } = (await import('./capstone.ts')).inferProgramFlags(file);
-  const buildFlag = build === undefined ? '' : `--build ${quoteForShell(build)} `;
-  const flags = `${buildFlag}--exec ${quoteForShell(exec)}`;
-  return new UsageError(
-    `\`--exercise\` accepts only TypeScript or JavaScript, so it can't run ${file}. To see a run of this program, grade it with the command below. If a run fails, the report will show how to open that run.\n` +
-      `  ${formatCommand('grade')} ${quoteForShell(dirname(file))} ${flags} --chapter ${name}`,
-  );
+interface FilledExercise {
+  /** The work as the student wrote it. */
+  readonly submission: Submission;
+  /** The same work, with our rules in place of the `unwritten` ones. */
+  readonly completed: Submission;
+  readonly unwritten: readonly string[];
 }
 
-/**
- * Loads the student's node. Our rules replace those that are still `unwritten`, and `loaded` is the
- * program after that replacement. In an instructor's own chapter, the todos stay in the program.
- */
-async function loadSandbox(chapter: Chapter, submission: Submission) {
-  const submitted = submission.exercises.get(chapter)?.submitted;
+/** In an instructor's own chapter, the todos stay in the program. */
+async function fillInTodos(chapter: Chapter, submission: Submission): Promise<FilledExercise> {
+  const exercise = submission.exercises.get(chapter);
   const written = exerciseTextOf(submission, chapter);
   const todos = [...findTodoLines(written).keys()];
-  if (submitted?.kind !== 'script' || todos.length === 0 || chapter.own) {
-    return {
-      sandbox: await requireSubmittedNode(submitted, submission.title),
-      unwritten: todos,
-      loaded: submitted,
-    };
+  if (exercise?.submitted?.kind !== 'script' || todos.length === 0 || chapter.own) {
+    return { submission, completed: submission, unwritten: todos };
   }
+
   const { fillInExercise } = await import('../generate/exercises/exercises.ts');
   const { text, unwritten } = fillInExercise(chapter, written);
-  const loaded = withExerciseText(submitted, text);
-  return { sandbox: await requireSubmittedNode(loaded, submission.title), unwritten, loaded };
+  const submitted = withExerciseText(exercise.submitted, text);
+  const exercises = new Map(submission.exercises).set(chapter, { ...exercise, submitted });
+  return { submission, completed: { ...submission, exercises }, unwritten };
 }

@@ -29,6 +29,15 @@ export interface Check {
   readonly appliesTo?: (node: RaftNode) => boolean;
 }
 
+/** A check may probe the node to decide whether it applies, and does apply if the node throws. */
+export function doesCheckApply({ appliesTo }: Check, node: RaftNode): boolean {
+  try {
+    return appliesTo?.(node) ?? true;
+  } catch {
+    return true;
+  }
+}
+
 const checkFactoryFor =
   (stake: Stake) =>
   (property: Property, harm: string, appliesTo?: Check['appliesTo']): Check => ({

@@ -124,7 +124,11 @@ export function runEndLines(
   if (!isInLesson(run, position, runCount)) return summary;
 
   const next = chapter.scenarios[position + 1];
-  if (next) return joinLineBlocks(summary, section(`Next, with →: ${next.title}`, next.about));
+  if (next) {
+    // `about` tells what our nodes do in that run.
+    const about = run.exercise?.student ? undefined : next.about;
+    return joinLineBlocks(summary, section(`Next, with →: ${next.title}`, about));
+  }
   return joinLineBlocks(summary, section('That was the last run', describeExerciseToDo(chapter)));
 }
 

@@ -13,9 +13,8 @@ import type { World } from '../cluster/world.ts';
 import { worldOf } from '../cluster/world.ts';
 import type { Attempt } from '../chapter/game/attempt.ts';
 import type { Challenge } from '../chapter/challenge.ts';
-import { clusterOptionsOf, findMismatchStep } from '../chapter/replay.ts';
+import { findMismatchStep } from '../chapter/replay.ts';
 import type { Prevention } from '../chapter/game/prevention.ts';
-import { recordRun } from '../chapter/scenario.ts';
 import { findNotableEvent } from '../presentation/narrator/events.ts';
 import {
   runEndTitle,
@@ -30,6 +29,14 @@ import type { BookExits } from './guide.ts';
 import type { LoadedRun } from './loaded-run.ts';
 import { buildLoadedRun } from './loaded-run.ts';
 import { describeMissingRules } from './own-chapter.ts';
+import {
+  describeFailures,
+  listFailurePoints,
+  preparedStateWarning,
+  studentRunName,
+} from './own-node.ts';
+import type { Replay } from './replay.ts';
+import { findFirstViolation, listGradedProperties, replayActs } from './replay.ts';
 
 /** A run in which the reader may be able to make a move. It is immutable. */
 export interface InteractiveRun {
@@ -37,6 +44,8 @@ export interface InteractiveRun {
   readonly loaded: LoadedRun;
   /** Returns the reader's turn after this many steps, or a sentence about why there is none. */
   readonly turnAt: (step: number) => PlayerTurn | string;
+  /** Set if no step of the run allows a move. */
+  readonly isViewOnly?: true;
   /** Set if the run belongs to a challenge. */
   readonly game?: StepperGame;
   /** Set once the reader has taken over a run. In a challenge, nothing happens without a move. */
@@ -87,7 +96,9 @@ export interface InteractiveRuns extends BookExits {
 
 /** Lets the reader take over at any step, provided that we can replay the run. */
 export function makeRunInteractive(run: LoadedRun): InteractiveRun {
-  return { loaded: run, turnAt: (step) => findReasonAgainstMoves(run) ?? buildTurn(run, step) };
+  const reason = findReasonAgainstMoves(run);
+  if (reason !== undefined) return { loaded: run, turnAt: () => reason, isViewOnly: true };
+  return { loaded: run, turnAt: (step) => buildTurn(run, step) };
 }
 
 function findReasonAgainstMoves(run: LoadedRun): string | undefined {
@@ -102,12 +113,14 @@ function findReasonAgainstMoves(run: LoadedRun): string | undefined {
   if (exercise?.student) return undefined;
 
   if (findMismatchStep(trace, node) === undefined) return undefined;
+  if (exercise) return 'A move needs the code that made this run. Open it with `run TRACE NODE`.';
   return "You cannot continue this run, because the chapter's rules do not reproduce it.";
 }
 
 /** Builds the turn after `step`. `takeoverStep` counts the steps before the reader's first move. */
 function buildTurn(run: LoadedRun, step: number, takeoverStep = step): PlayerTurn {
-  const { live, replayedSteps } = replayUpTo(run, step);
+  const { run: live } = replayUpTo(run, step);
+  const replayedSteps = run.recorded.steps.slice(0, step);
   const requestCount = replayedSteps.filter(({ act }) => act.type === 'request').length;
 
   // The client's command is `x=N` with this number, so that it differs from the earlier ones.
@@ -130,54 +143,55 @@ const timing = (random: Random): Timing => ({
   election: () => createSeededTiming(random).election(),
 });
 
+const listShownTimers = ({ momentsByStep }: LoadedRun, step: number) =>
+  momentsByStep.slice(0, step + 1).map(({ world }) => world.due);
+
 /** Replays a run's first steps in a live simulator, with the timers that the reader has seen. */
-function replayUpTo({ chapter, node, exercise, recorded, momentsByStep }: LoadedRun, step: number) {
-  const { header, steps } = recorded;
-  const replayedSteps = steps.slice(0, step);
-  const options = { ...clusterOptionsOf(header), properties: chapter.properties, timing };
-  const shownTimers = momentsByStep.slice(0, step + 1).map(({ world }) => world.due);
+function replayUpTo(run: LoadedRun, step: number): Replay {
+  const { chapter, exercise, recorded } = run;
+  const firstSteps = { header: recorded.header, steps: recorded.steps.slice(0, step) };
 
-  const recording = recordRun(header, exercise?.student?.node ?? node, options, (live) => {
-    const { cluster } = live;
-    cluster.setElectionTimers(shownTimers[0]);
-    for (const { act, time } of replayedSteps) {
-      // The original may have had random delays. Make the message due just when it arrived there.
-      const envelope = act.type === 'deliver' && cluster.find(act.message);
-      if (envelope) cluster.delay(envelope, time - envelope.dueAt);
+  // Our own nodes may lack a rule on purpose, so only the chapter's guarantees are of interest.
+  const studentNode = exercise?.student?.node;
+  const properties = studentNode ? listGradedProperties(chapter, studentNode) : chapter.properties;
 
-      cluster.advanceTo(time);
-      live.act(act);
-      cluster.setElectionTimers(shownTimers[live.steps]);
-    }
-  });
-  return { live: recording.run, liveTrace: recording.trace, replayedSteps, shownTimers };
+  const options = { properties, timing, timersByStep: listShownTimers(run, step) };
+  return replayActs(firstSteps, studentNode ?? run.node, options);
+}
+
+/** A run with a reader's moves. */
+interface Branch {
+  readonly run: LoadedRun;
+  readonly replay: Replay;
 }
 
 /** Returns a run with the original's steps up to `step`, and then the steps that `drive` takes. */
-function branchOff(original: LoadedRun, step: number, drive: (live: Run) => void): LoadedRun {
-  const { live, liveTrace, replayedSteps, shownTimers } = replayUpTo(original, step);
-  const timers = [...shownTimers];
+function branchOff(original: LoadedRun, step: number, drive: (live: Run) => void): Branch {
+  const replay = replayUpTo(original, step);
+  const { run: live } = replay;
+  const timers = listShownTimers(original, step);
   live.listen(() => timers.push(worldOf(live.cluster).due));
   drive(live);
 
   // Unlike their replay, the original steps have notes, questions, and what becomes of the disks.
-  const steps = [...replayedSteps, ...liveTrace.steps.slice(step)];
+  const steps = [...original.recorded.steps.slice(0, step), ...replay.trace.steps.slice(step)];
   const points = listPointsOf(original).filter(
     (point) => point.step <= step && point.title !== runEndTitle,
   );
 
-  const violates = live.violation?.property;
+  // In a student's run, an exception has a caption of its own.
+  const violation = original.exercise?.student ? replay.violations[0] : findFirstViolation(replay);
   const { violation: _violation, ...originalHeader } = original.recorded.header;
   const header = {
     ...originalHeader,
-    ...(live.violation && { violation: live.violation }),
-    outcome: { says: '', nodes: {}, ...(violates !== undefined && { violates }) },
+    ...(violation && { violation }),
+    outcome: { says: '', nodes: {}, ...(violation && { violates: violation.property }) },
     shows: computeFeaturesToKeep(original),
     steps: steps.length,
   };
 
   const branch = buildLoadedRun(original.chapter, { header, steps }, points, timers);
-  return hideExerciseSpoilers(branch, original.exercise);
+  return { run: hideExerciseSpoilers(branch, original.exercise), replay };
 }
 
 const listPointsOf = ({ stops }: LoadedRun): TurningPoint[] => [
@@ -209,12 +223,13 @@ function computeFeaturesToKeep({ trace, momentsByStep }: LoadedRun): Shows {
  * move came after `takeoverStep`, and the last move ended at `movedAt`.
  */
 function buildTakenOverRun(
-  run: LoadedRun,
+  branch: Branch,
   takeoverStep: number,
-  movedAt = run.trace.steps.length,
+  movedAt = branch.run.trace.steps.length,
 ): InteractiveRun {
+  const { run } = branch;
   const { steps } = run.recorded;
-  const baseHeader = buildTakenOverHeader(run);
+  const baseHeader = buildTakenOverHeader(branch);
   const header = { ...baseHeader, turningPoints: listPointsToSave(run, baseHeader, takeoverStep) };
 
   const play = (count: number) => {
@@ -226,7 +241,11 @@ function buildTakenOverRun(
   };
 
   return {
-    loaded: { ...run, stops: markNotableStops(run, takeoverStep), recorded: { header, steps } },
+    loaded: {
+      ...run,
+      stops: markNotableStops(run, takeoverStep, header.findings),
+      recorded: { header, steps },
+    },
     // A move at an earlier step than the first move becomes the new takeover.
     turnAt: (step) => buildTurn(run, step, Math.min(step, takeoverStep)),
     continuation: { movedAt, play },
@@ -247,11 +266,18 @@ function playUntilStep(live: Run, lastStep: number): string | undefined {
 }
 
 /** Adds a turning point to each notable consequence of the reader's moves. */
-function markNotableStops(run: LoadedRun, takeoverStep: number): LoadedRun['stops'] {
+function markNotableStops(
+  run: LoadedRun,
+  takeoverStep: number,
+  findings: readonly TurningPoint[] = [],
+): LoadedRun['stops'] {
   return run.stops.map((stop) => {
     const previous = run.momentsByStep[stop.step - 1];
     const moment = run.momentsByStep[stop.step];
     if (stop.step <= takeoverStep || !previous || !moment) return stop;
+
+    const finding = findings.find(({ step }) => step === stop.step);
+    if (finding) return { ...stop, point: finding };
 
     // A fault is not a consequence. It is the reader's move itself.
     const event = findNotableEvent(previous, moment);
@@ -279,20 +305,32 @@ function listPointsToSave(
   return [...earlier.map(({ main: _main, ...point }) => point), ...derived.slice(1)];
 }
 
+const takenOverTitle = 'My run';
+
 /** Builds the header of a run with a reader's moves, for which the author's story does not hold. */
-function buildTakenOverHeader(run: LoadedRun): TraceHeader {
-  const { header } = run.recorded;
+function buildTakenOverHeader({ run, replay }: Branch): TraceHeader {
+  const { chapter, exercise, recorded } = run;
+  const { header } = recorded;
   const { story: _story, findings: _findings, ...kept } = header;
 
   // By this name, `mayBeStudentRun` knows whether the saved run must keep the exercise's secrets.
-  const scenario = run.exercise ? 'my-exercise-run' : 'my-run';
-  const wasTakenOverBefore = header.scenario === scenario;
-  const about = wasTakenOverBefore
-    ? header.about
-    : `This run begins like “${header.title}”, and continues with moves made in the stepper.`;
+  const scenario = exercise ? studentRunName : 'my-run';
+  const about =
+    header.title === takenOverTitle
+      ? header.about
+      : `This run begins like “${header.title}”, and continues with moves made in the stepper.`;
+  const renamed = { ...kept, scenario, title: takenOverTitle, about };
+  if (!exercise?.student) {
+    return { ...renamed, outcome: { ...header.outcome, says: describeOutcome(run) } };
+  }
 
-  const outcome = { ...header.outcome, says: describeOutcome(run) };
-  return { ...kept, scenario, title: 'My run', about, outcome };
+  const failures = describeFailures(chapter, replay, recorded);
+  const sentences = failures.length > 0 ? failures : ['No check fails in these steps.'];
+  if (header.given) sentences.push(preparedStateWarning);
+
+  const findings = listFailurePoints(chapter, replay);
+  const outcome = { ...header.outcome, says: sentences.join(' ') };
+  return { ...renamed, outcome, ...(findings.length > 0 && { findings }) };
 }
 
 function describeOutcome({ recorded, momentsByStep }: LoadedRun): string {

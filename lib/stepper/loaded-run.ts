@@ -13,7 +13,8 @@ import type { Scene, PictureSetting } from '../presentation/picture/scene.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { resolveChapterNode } from '../chapter/scenario.ts';
-import type { ExerciseView, PrintCapture } from './exercise.ts';
+import type { ExerciseView } from './exercise.ts';
+import type { PrintCapture } from './replay.ts';
 import { normalizeTrace } from '../trace/readable.ts';
 import type {
   DisksByNode,

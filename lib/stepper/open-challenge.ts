@@ -57,24 +57,39 @@ export function openChallenge(
   const at = (position: number) => buildChallengeRun(chapter, challenges[position] ?? first);
   const runs = { count: challenges.length, at };
 
+  const session = createStepperSession(runs, createStepperView(challenges.indexOf(chosen)));
+  return { runs, session: makeNamedMoves(session, moves) };
+}
+
+/**
+ * Makes the comma-separated `moves`, the first of them after `step`, or else at the end of the run.
+ * Throws a UsageError if a move is wrong.
+ */
+export function makeNamedMoves(start: StepperSession, moves: string, step?: number) {
   const inputs = moves
     .split(',')
     .map((move) => move.trim())
     .filter((move) => move !== '');
-  let session = createStepperSession(runs, createStepperView(challenges.indexOf(chosen)));
+
+  let session = start;
   for (const [position, input] of inputs.entries()) {
-    session = makeNamedMove(session, input, position + 1);
+    session = makeNamedMove(session, input, position + 1, position === 0 ? step : undefined);
   }
-  return { runs, session };
+  return session;
 }
 
 /** Returns the turn at the end of a run, or a string if the challenge is already won. */
 const lastTurnOf = ({ turnAt, loaded }: InteractiveRun) => turnAt(loaded.trace.steps.length);
 
 /** Unlike the menu, the command line needs a move's full name. A near miss gets a suggestion. */
-function makeNamedMove(session: StepperSession, input: string, moveNumber: number): StepperSession {
+function makeNamedMove(
+  session: StepperSession,
+  input: string,
+  moveNumber: number,
+  step = session.interactive.loaded.trace.steps.length,
+): StepperSession {
   const subject = `Move ${moveNumber}, '${input}',`;
-  const turn = lastTurnOf(session.interactive);
+  const turn = session.interactive.turnAt(step);
   if (typeof turn === 'string') {
     throw new UsageError(
       `${subject} comes after the challenge is already won. Remove it from \`--moves\`.`,

@@ -18,10 +18,10 @@ export function saveRun(run: InteractiveRun): string {
     writeTrace(addChallengeStory(run).recorded, file);
 
     // A student's run is for viewing. Any other run can be replayed against the reader's node.
-    const ranStudentNode = run.loaded.exercise?.student !== undefined;
-    const { chapter } = run.loaded;
-    const args = chapter.own ? `${file} --chapter ${formatChapterArgument(chapter)}` : file;
-    if (ranStudentNode || describeMissingRules(run.loaded) !== undefined) {
+    const { chapter, exercise } = run.loaded;
+    const chapterFlag = chapter.own && `--chapter ${formatChapterArgument(chapter)}`;
+    const args = [file, exercise?.student?.args, chapterFlag].filter(Boolean).join(' ');
+    if (exercise?.student || describeMissingRules(run.loaded) !== undefined) {
       return `Saved. Open it: ${formatCommand('run')} ${args}`;
     }
     return `Saved. Replay it: ${formatCommand('test')} ${args}`;

@@ -20,8 +20,10 @@ import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleDescription, StepDescription } from '../trace/describe.ts';
 import { describeStep, formatFieldChange, describeWhyNotFired } from '../trace/describe.ts';
 import type { InFlightRecord, TraceHeader, TraceStep, TurningPoint } from '../trace/trace.ts';
-import { listActiveCutSteps, computeStatesByStep } from '../trace/trace.ts';
+import { listActiveCutSteps } from '../trace/trace.ts';
 import type { StepperStop, LoadedRun } from './loaded-run.ts';
+import type { Replay } from './replay.ts';
+import { replayActs } from './replay.ts';
 import {
   wrapBesideLabel,
   nonBreakingSpace,
@@ -51,14 +53,20 @@ export function chapterHeading({ name, title }: Chapter): string {
 /**
  * Whether the run is from a submission that has no named rules, such as a capstone project. Its
  * trace names a chapter only to borrow that chapter's stepper. We recognize it as a student's run
- * (`exercise`) for which we lack the node, and in which no step names a rule.
+ * (`exercise`) for which we have no list of rules, and in which no step names a rule.
  */
 export const isWithoutRules = ({ exercise, recorded }: LoadedRun): boolean =>
-  exercise !== undefined && !exercise.student && recorded.steps.every(({ fired }) => !fired);
+  exercise !== undefined &&
+  !exercise.student?.byRule &&
+  recorded.steps.every(({ fired }) => !fired);
 
-/** A handout's recorded runs name no rules either, but they are the instructor's. */
-export const runHeading = (run: LoadedRun): string =>
-  isWithoutRules(run) && !run.chapter.own ? 'Your node' : chapterHeading(run.chapter);
+export function runHeading(run: LoadedRun): string {
+  const student = run.exercise?.student;
+  if (student) return student.heading ?? chapterHeading(run.chapter);
+
+  // A handout's recorded runs name no rules either, but they are the instructor's.
+  return isWithoutRules(run) && !run.chapter.own ? 'Your node' : chapterHeading(run.chapter);
+}
 
 export const turningPointLines = ({ title, says }: TurningPoint, width: number): string[] => [
   ...wrapBesideLabel('★ ', applyStyle('accent', title), width),
@@ -214,32 +222,24 @@ function formatDeliveredMessage({ event, message: messageId }: TraceStep): strin
   return fields ? `${formatMessageId(messageId)}: ${fields}` : undefined;
 }
 
-/** Every key press redraws the step, and stopping a step that loops forever takes a long time. */
-const printedLinesByStop = new WeakMap<StepperStop, readonly string[]>();
+/** Every key press redraws the step, and must not replay the run. */
+const printsBySteps = new WeakMap<readonly TraceStep[], Replay['prints']>();
 
-/** Lists what a user's code prints in a step. A trace lacks that, so the node repeats the step. */
+/** Lists what a user's code prints in a step. A trace lacks that, so the node replays the run. */
 export function listPrintedLines(run: LoadedRun, stop: StepperStop): readonly string[] {
   const { exercise, recorded } = run;
+  if (stop.kind !== 'step' && stop.step > 0) return [];
 
-  // The chapter's node can report its output only if the reader has edited its rules. Step 0 then
-  // shows what each node prints as it starts, given its id and its peers.
-  const { printsInInit } = run.node;
-  if (printsInInit && !exercise && stop.step === 0) {
-    const { nodes } = recorded.header;
-    return nodes.flatMap((id, position) => printsInInit(id, nodes.toSpliced(position, 1)));
-  }
+  // The chapter's node can report its output only if the reader has edited its rules.
+  const capture = exercise ? exercise.student : run.node;
+  if (!capture?.printsIn) return [];
 
-  const printsIn = exercise ? exercise.student?.printsIn : run.node.printsIn;
-  if (!printsIn || stop.kind !== 'step') return [];
-
-  const cached = printedLinesByStop.get(stop);
-  if (cached) return cached;
-
-  const { node = '', event } = recorded.steps[stop.step - 1] ?? {};
-  const before = computeStatesByStep(recorded)[stop.step - 1]?.[node];
-  const lines = before && event ? printsIn(before, event) : [];
-  printedLinesByStop.set(stop, lines);
-  return lines;
+  const node = exercise?.student?.node ?? run.node;
+  const prints = printsBySteps.getOrInsertComputed(
+    recorded.steps,
+    () => replayActs(recorded, node, { capture }).prints,
+  );
+  return prints[stop.step] ?? [];
 }
 
 /**

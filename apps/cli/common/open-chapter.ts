@@ -14,10 +14,16 @@ import type { Book } from '../../../lib/stepper/guide.ts';
 import { openStepper } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
+import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import { loadChapterByName, chapterNames, requireChapterExercise } from './chapter-names.ts';
-import { hasTodosInProject, requireProjectPath } from './project.ts';
+import { findProjectFolder, hasTodosInProject, requireProjectPath } from './project.ts';
 
-export interface ChapterFlags extends LogsFlags {
+/** The flags that say how to start a node in another language. */
+export interface NodeFlags extends ProgramFlags {
+  readonly allowUnsandboxed?: true;
+}
+
+export interface ChapterFlags extends LogsFlags, NodeFlags {
   /** The student's file, or `true` for the chapter's exercise in the current project. */
   readonly exercise?: string | true;
   /** Builds the exercise on the student's earlier exercises. It implies `exercise`. */
@@ -30,6 +36,15 @@ export const withChapterFlags = (stepper: Command): Command =>
     .option(
       '--own',
       'like `--exercise`, but use your code for the earlier chapters instead of our solutions',
+    )
+    .option(
+      '--exec <command>',
+      "run your own node, written in any language; <command> starts it, and runs in the node's folder",
+    )
+    .option('--build <command>', 'run <command> first to compile the program')
+    .option(
+      '--allow-unsandboxed',
+      'run a program from outside your project even if this computer has no sandbox for it',
     );
 
 /**
@@ -47,22 +62,58 @@ export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): v
 }
 
 export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags): Promise<void> {
-  const { own, exercise: exerciseFlag, ...stepperFlags } = flags;
-  // `--own` by itself acts like `--exercise` without a file.
-  const exercise = exerciseFlag ?? own;
+  const { own, exec } = flags;
+  // `--own` by itself acts like `--exercise` without a file. `--exec` runs in the current folder.
+  const exercise = flags.exercise ?? (exec === undefined ? own : '.');
   if (chapter.own) refuseBookOnlyFlags(chapter, flags);
   if (!exercise) {
-    return openWithLogs(markSpoilers(chapter), stepperFlags, linkToNextChapter(chapter));
+    refuseBuildWithoutExec(flags);
+    return openWithLogs(markSpoilers(chapter), flags, linkToNextChapter(chapter));
   }
 
-  refuseChallengeAndLogs(stepperFlags, own ? '`--own`' : '`--exercise`');
+  refuseChallengeAndLogs(flags, own ? '`--own`' : '`--exercise`');
   requireChapterExercise(chapter);
 
   const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');
-  const file = exercise === true ? requireExerciseFile(chapter) : exercise;
+  const defaultPath = () => (exec === undefined ? requireExerciseFile(chapter) : '.');
+  const path = exercise === true ? defaultPath() : exercise;
+
   // The opening makes the stepper show the student's node instead of the reference solution.
-  const opening = await loadOpeningFromFile(chapter, file, { own: own ?? false });
-  return openStepper(chapter, stepperFlags, opening, formatNodeFlags(flags));
+  const options = { ...buildOpenOptions(flags), own: own ?? false };
+  const { opened, exercise: view, ...opening } = await loadOpeningFromFile(chapter, path, options);
+  try {
+    const student = { ...view.student, args: formatNodeArguments(path, flags) };
+    const shown = { ...opening, exercise: own ? view : { ...view, student } };
+    await openStepper(chapter, flags, shown, formatNodeFlags({ ...flags, exercise }));
+  } finally {
+    await opened.close();
+  }
+}
+
+export function refuseBuildWithoutExec({ exec, build }: NodeFlags): void {
+  if (build !== undefined && exec === undefined) {
+    throw new UsageError('`--build` can only be used with `--exec`.');
+  }
+}
+
+/** Picks what `openNode` needs besides the path and the assignment. */
+export const buildOpenOptions = ({ exec, build, allowUnsandboxed }: NodeFlags) => ({
+  ...(exec !== undefined && { exec }),
+  ...(build !== undefined && { build }),
+  allowUnsandboxed,
+  project: findProjectFolder(),
+});
+
+/** Returns the arguments that select the same node again, as in `. --exec 'ruby raft.rb'`. */
+export function formatNodeArguments(path: string, flags: NodeFlags): string {
+  const { exec, build, allowUnsandboxed } = flags;
+  const words = [
+    path,
+    ...(build === undefined ? [] : ['--build', build]),
+    ...(exec === undefined ? [] : ['--exec', exec]),
+    ...(allowUnsandboxed ? ['--allow-unsandboxed'] : []),
+  ];
+  return words.map((word) => quoteForShell(word)).join(' ');
 }
 
 /** A chapter's node includes the earlier chapters' rules, so it answers their exercises, too. */
@@ -98,9 +149,10 @@ function linkToNextChapter(chapter: Chapter): Book {
 }
 
 /** Returns the flags that select the same student's node again, for commands that we print. */
-function formatNodeFlags({ own, exercise }: ChapterFlags): string {
+function formatNodeFlags(flags: ChapterFlags): string {
+  const { own, exercise } = flags;
   if (typeof exercise !== 'string') return own ? '--own' : '--exercise';
 
-  const fileFlag = `--exercise ${quoteForShell(exercise)}`;
+  const fileFlag = `--exercise ${formatNodeArguments(exercise, flags)}`;
   return own ? `--own ${fileFlag}` : fileFlag;
 }

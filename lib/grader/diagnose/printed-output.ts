@@ -4,7 +4,7 @@
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
-import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
+import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../../node/contract.ts';
 import type { Diagnosis } from './diagnose.ts';
 import type { JsonNode } from '../../student-code/json-node.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
@@ -39,9 +39,48 @@ type Extent = 'run' | 'step';
 
 /** Each function runs some of the student's code, and returns the lines that it prints. */
 export interface PrintCapturer {
-  readonly inStep: (state: NodeState, event: NodeEvent) => string[];
   readonly inRule: (rule: string, state: NodeState, event: NodeEvent) => string[];
   readonly inFailure: (diagnosis: Diagnosis, extent: Extent) => string[];
+}
+
+/**
+ * Wraps a node that prints to `printout`, and remembers what it has printed for each request. The
+ * node itself answers a repeated request from its cache, without printing again.
+ */
+export function rememberPrints(node: RaftNode, printout: Printout) {
+  const linesByRequest = new Map<string, readonly string[]>();
+
+  function ask<T>(request: readonly unknown[], call: () => T): T {
+    printout.lines.length = 0;
+    try {
+      return call();
+    } finally {
+      const key = JSON.stringify(request);
+      if (!linesByRequest.has(key)) linesByRequest.set(key, [...printout.lines]);
+    }
+  }
+
+  function recall(request: readonly unknown[], call: () => unknown): readonly string[] {
+    const key = JSON.stringify(request);
+    try {
+      if (!linesByRequest.has(key)) ask(request, call);
+    } catch {
+      // The run reports the error. What was printed before it helps the student to find it.
+    }
+    return linesByRequest.get(key) ?? [];
+  }
+
+  const remembering: RaftNode = {
+    init: (id, peers, saved) => ask([id, peers, saved], () => node.init(id, peers, saved)),
+    step: (state, event) => ask([state, event], () => node.step(state, event)),
+  };
+  return {
+    node: remembering,
+    printsIn: (state: NodeState, event: NodeEvent) =>
+      recall([state, event], () => node.step(state, event)),
+    printsInInit: (id: NodeId, peers: readonly NodeId[], saved?: Saved) =>
+      recall([id, peers, saved], () => node.init(id, peers, saved)),
+  };
 }
 
 /**
@@ -113,7 +152,6 @@ export function createPrintCapturer(node: JsonNode, printout: Printout): PrintCa
   };
 
   return {
-    inStep: (state, event) => capture(() => node.step(state, event)),
     inRule: (...args) => capture(() => node.byRule()?.stepBy(...args)),
     inFailure,
   };

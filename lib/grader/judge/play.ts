@@ -6,7 +6,7 @@
 import { createChecker } from '../../checks/checker.ts';
 import type { Property, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
-import { isAboutSafety } from '../../checks/stakes.ts';
+import { doesCheckApply, isAboutSafety } from '../../checks/stakes.ts';
 import type { Run } from '../../cluster/run.ts';
 import { nodeError, nodeStepOf } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
@@ -231,15 +231,5 @@ class RunMonitor {
   }
 }
 
-/**
- * Selects the checks that apply to this node. A check may probe the node to decide that, and
- * applies if the node throws.
- */
 export const selectChecksForNode = (node: RaftNode, { checks }: Rubric): readonly Check[] =>
-  checks.filter(({ appliesTo }) => {
-    try {
-      return appliesTo?.(node) ?? true;
-    } catch {
-      return true;
-    }
-  });
+  checks.filter((check) => doesCheckApply(check, node));

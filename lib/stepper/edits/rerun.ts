@@ -4,23 +4,24 @@
 // A `TurningPoint` is a step with a title and a caption (`says`).
 
 import { traceFile } from '../../chapter/files.ts';
-import { clusterOptionsOf } from '../../chapter/replay.ts';
 import type { Chapter, Scenario } from '../../chapter/scenario.ts';
-import { listFaultProperties, recordRun } from '../../chapter/scenario.ts';
-import { createChecker } from '../../checks/checker.ts';
 import type { Violation } from '../../checks/property.ts';
-import { describeViolationFacts } from '../../checks/property.ts';
 import type { Start } from '../../cluster/cluster.ts';
-import { scriptedTiming } from '../../cluster/random.ts';
-import type { Run } from '../../cluster/run.ts';
-import { nodeStepOf } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import { readPackageFile } from '../../files/root.ts';
 import { listTraceMoments } from '../../presentation/moment/moment.ts';
 import { deriveTurningPoints } from '../../presentation/narrator/turning-points.ts';
 import { normalizeTrace } from '../../trace/readable.ts';
 import type { Trace, TraceHeader, TraceStep, TurningPoint } from '../../trace/trace.ts';
-import { list, formatNumberList } from '../../trace/format-values.ts';
+import { formatNumberList } from '../../trace/format-values.ts';
+import {
+  buildViolationPoint,
+  findFirstViolation,
+  formatViolations,
+  listGradedProperties,
+  replayActs,
+  selectTellingViolations,
+} from '../replay.ts';
 import { findDeparture } from './departure.ts';
 
 /**
@@ -38,28 +39,6 @@ export function readStoredTrace(chapter: Chapter, { name }: Scenario): Trace | u
   } catch {
     return undefined;
   }
-}
-
-/** Messages take no time, because the lesson's steps set the clock. */
-const timing = () => ({ ...scriptedTiming, latency: () => 0 });
-
-/**
- * Adds the first violation of each check to `violations` as the run goes on. A run itself keeps
- * only one violation, so a second vote would hide the second leader that it leads to.
- */
-function collectViolations(chapter: Chapter, run: Run, violations: Violation[]): void {
-  const report = (violation: Violation) => {
-    if (violations.every(({ property }) => property !== violation.property)) {
-      violations.push(violation);
-    }
-  };
-  const check = createChecker(listFaultProperties(chapter), report);
-  for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
-  run.listen((step) => {
-    if (step.error !== undefined) return;
-    const nodeStep = nodeStepOf(run.steps, step, run.cluster);
-    if (nodeStep) check(nodeStep);
-  });
 }
 
 export interface RerunResult {
@@ -84,19 +63,12 @@ export function rerunLesson(
   node: RaftNode,
   { start, expected = lesson }: RerunOptions = {},
 ): RerunResult {
-  const { trace, run, violations, thrown } = replayActs(chapter, lesson, node, start);
-
-  // Most failed checks after the first are its echoes, so a later one is kept only if it is one of
-  // the chapter's own properties.
-  const broken = violations.filter(
-    ({ property }, position) =>
-      position === 0 || chapter.properties.some(({ name }) => name === property),
-  );
-
-  // The trace's header has room for one violation, so it gets the earliest. A violation names two
-  // conflicting steps, and happens at the `later` one.
-  const allViolations = run.violation ? [run.violation, ...broken] : broken;
-  const [violation] = allViolations.toSorted((one, other) => one.later.step - other.later.step);
+  const properties = listGradedProperties(chapter, node);
+  const replay = replayActs(lesson, node, { start, properties });
+  const { trace, run, exceptions } = replay;
+  const [thrown] = exceptions;
+  const broken = selectTellingViolations(chapter, replay);
+  const violation = findFirstViolation(replay);
 
   // An exception is a departure, too.
   const differences = listFirstPointOfEachStep(
@@ -136,29 +108,6 @@ export function rerunLesson(
   };
 }
 
-/** An impossible act is skipped, such as the delivery of a message that was never sent. */
-function replayActs(chapter: Chapter, lesson: Trace, node: RaftNode, start: Start | undefined) {
-  const { story: _story, violation: _violation, ...header } = lesson.header;
-
-  // `start` applies only if the lesson begins from given states, and not with fresh nodes.
-  const startOverride = header.given && start ? { start } : {};
-  const options = { ...clusterOptionsOf(header), ...startOverride, timing };
-  const violations: Violation[] = [];
-  const exceptions: TurningPoint[] = [];
-
-  const { trace, run } = recordRun(header, node, options, (run) => {
-    collectViolations(chapter, run, violations);
-    for (const { act, time } of lesson.steps) {
-      run.cluster.advanceTo(time);
-      const { error, node: id } = run.attempt(act) ?? {};
-      if (error === undefined) continue;
-      const says = `${error.replace(/\.$/, '')}. So ${id} does nothing in this step.`;
-      exceptions.push({ step: run.steps, title: 'Your code fails', says });
-    }
-  });
-  return { trace, run, violations, thrown: exceptions.at(0) };
-}
-
 const formatWhen = ({ step }: TurningPoint) =>
   step > 0 ? `at step ${step}` : 'before its first step';
 
@@ -168,21 +117,12 @@ const listFirstPointOfEachStep = (points: readonly TurningPoint[]): TurningPoint
     .filter((point) => point === points.find(({ step }) => step === point.step))
     .sort((one, other) => one.step - other.step);
 
-const buildViolationPoint = (violation: Violation): TurningPoint => ({
-  step: violation.later.step,
-  title: `This breaks “${violation.property}”`,
-  says: describeViolationFacts(violation),
-});
-
 function describeBrokenChecks(
   broken: readonly Violation[],
   trace: Trace,
   departsWithoutError: boolean,
 ): string {
-  const names = broken.map(
-    ({ property, paper, later }) => `“${property}” (${paper}) at step ${later.step}`,
-  );
-  if (names.length > 0) return `It breaks ${list(names)}.`;
+  if (broken.length > 0) return `It breaks ${formatViolations(broken)}.`;
   if (!departsWithoutError) return '';
 
   // An early chapter has no check yet for what it still gets wrong, so look for a visible fault.
