@@ -11,12 +11,7 @@ import {
 } from '../../../lib/grader/child-process/signals.ts';
 import { runCommandSync } from '../../../lib/grader/child-process/command.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
-import {
-  ContractError,
-  LimitError,
-  HostMemoryError,
-  ProgramError,
-} from '../../../lib/student-code/errors.ts';
+import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
@@ -25,7 +20,6 @@ import { bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../lib/grader/sandbox/sandbox.ts';
 import type { SubmittedProgram } from '../../../lib/student-code/submitted.ts';
 import type { GradedSource } from '../../../lib/grader/describe/source.ts';
-import { UsageError } from '../../../lib/terminal/flags.ts';
 import { NotRunError } from '../intake/items.ts';
 import { describeOutdatedToolchain } from './outdated-toolchain.ts';
 import { findGoToolchain } from './toolchains.ts';
@@ -79,25 +73,6 @@ export async function loadStartedNode(
     if (error instanceof ProgramError) throw new StartError(error, error.location);
     if (!(error instanceof LimitError || error instanceof ContractError)) throw error;
     throw new StartError(error, node?.startCrashLocation);
-  }
-}
-
-/** Loads a node that the user asked for by `name`, and reports a failure as a UsageError. */
-export async function requireSubmittedNode(
-  submitted: SubmittedProgram | ExternalProgram | undefined,
-  name: string,
-): Promise<JsonNode> {
-  if (!submitted) throw new UsageError(`${name} cannot be loaded: it does not contain an exercise`);
-
-  try {
-    return await loadSubmittedNode(submitted);
-  } catch (error) {
-    if (error instanceof HostMemoryError) throw new UsageError(error.message);
-    if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
-
-    const location = error instanceof ProgramError ? error.location : undefined;
-    const subject = location ? `${location.file}:${location.line}` : name;
-    throw new UsageError(`${subject} cannot be loaded: ${error.message}`);
   }
 }
 

@@ -1,7 +1,8 @@
 // This folder turns what a student has handed in into programs that can run. Read it in this order:
 //
 // 1. submissions.ts builds a Submission (types.ts) from the files that ../intake/ finds.
-// 2. load.ts starts one of its programs as a Raft node.
+// 2. load.ts starts one of its programs as a Raft node. open-node.ts takes a command all the way
+//    from a path to such a node.
 // 3. programs.ts, program-sources.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare
 //    other languages. sandbox-policy.ts and sandbox-trial.ts decide whether those run inside
 //    the sandbox of bubblewrap.ts.
