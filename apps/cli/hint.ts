@@ -1,9 +1,11 @@
 // `raft-notebook hint 3 grant-vote` gives a hint for a gap, which is a rule that a chapter's
 // exercise leaves for the student to write. Each gap has three hints, and each says more than the
 // one before. Without a rule's name, the command lists the gaps that still have a `todo`.
+// `hint capstone` gives three hints for a milestone of the Raft that is written from scratch.
 
 import { existsSync, statSync } from 'node:fs';
-import { Argument } from 'commander';
+import { milestoneHints } from '../../chapters/capstone/teaching/hints.ts';
+import { milestoneNames } from '../../chapters/teaching/feature-names.ts';
 import { readSavedText } from '../../lib/files/read-text.ts';
 import {
   listGaps,
@@ -17,43 +19,91 @@ import { maxSourceBytes, sourceLimitText } from '../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
 import { resolveChapterFile } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { formatCommand } from '../../lib/terminal/format-command.ts';
+import { formatCommand, formatPageCommand } from '../../lib/terminal/format-command.ts';
 import { createSubcommand, requireByName, UsageError } from '../../lib/terminal/flags.ts';
 import { wrapBesideLabel, wrapToColumns } from '../../lib/terminal/text.ts';
 import { formatChapterArgument } from './common/chapter-argument.ts';
-import { chapterArgumentHelp, parseGradedChapter } from './common/choose-chapter.ts';
-import { findProjectChapterFolder } from './common/chapter-names.ts';
+import { chapterArgumentHelp, loadGradedChapter } from './common/choose-chapter.ts';
+import { chooseMilestone } from './common/current-milestone.ts';
 import { resolveInProject } from './common/project.ts';
+import { capstoneName, findSubject, unknownSubjectError } from './common/target.ts';
 
 const levels = ['1', '2', '3'];
 const textWidth = 80;
 
 export const command = createSubcommand(
   'hint',
-  "Gives hints for the rules that you have to write in a chapter's exercise.",
+  "Gives hints for the rules that you have to write in a chapter's exercise, or for a milestone of the capstone.",
 )
-  .argument('<chapter>', chapterArgumentHelp, (input) =>
-    parseGradedChapter(findProjectChapterFolder(input) ?? input),
-  )
+  .argument('<what>', `${chapterArgumentHelp}; \`${capstoneName}\`; or a milestone, such as elect`)
   .argument(
     '[rule]',
-    'the rule to get a hint for; omit it to list the rules that are left to write',
+    'in a chapter, the rule to get a hint for; omit it to list the rules that are left to write',
   )
-  .addArgument(
-    new Argument('[level]', 'which hint to show; a higher level reveals more')
-      .choices(levels)
-      .default('1'),
-  )
-  .action((chapter: Chapter, rule: string | undefined, level: string) => {
-    const file = chapter.own
-      ? resolveChapterFile(chapter, exerciseFile(chapter))
-      : resolveInProject(exerciseFile(chapter));
-    process.stdout.write(
-      rule === undefined
-        ? formatGapList(chapter, file)
-        : formatRuleHint(chapter, rule, level, file),
-    );
+  .argument('[level]', 'which hint to show: 1 (the default), 2, or 3; a higher level reveals more')
+  .action(async (what: string, rule: string | undefined, level: string | undefined) => {
+    const args = [what, rule, level].filter((each) => each !== undefined);
+    process.stdout.write(await formatHint(args));
   });
+
+export async function formatHint(args: readonly string[]): Promise<string> {
+  const [what = '', second = ''] = args;
+  // In `hint capstone 2`, the number is a level, like the last number of any other `hint` command.
+  const endsWithLevel = args.length === 2 && /^\d+$/.test(second);
+  const found = findSubject('hint', endsWithLevel ? [what] : args);
+  if (!found) throw unknownSubjectError('hint', what);
+
+  const { subject } = found;
+  const rest = endsWithLevel ? [second] : found.rest;
+  if (subject.kind === 'capstone') return formatMilestoneHint(subject.milestone, parseLevel(rest));
+
+  const [rule, ...afterRule] = rest;
+  const level = parseLevel(afterRule);
+  const chapter = loadGradedChapter(subject);
+  const file = chapter.own
+    ? resolveChapterFile(chapter, exerciseFile(chapter))
+    : resolveInProject(exerciseFile(chapter));
+  return rule === undefined
+    ? formatGapList(chapter, file)
+    : formatRuleHint(chapter, rule, level, file);
+}
+
+function parseLevel(args: readonly string[]): string {
+  const level = args.join(' ') || '1';
+  if (levels.includes(level)) return level;
+  throw new UsageError(`There is no hint '${level}'. Allowed choices are ${levels.join(', ')}.`);
+}
+
+/** Without a name, the hint is for the milestone that the student is working on. */
+async function formatMilestoneHint(named: string | undefined, level: string): Promise<string> {
+  const { milestone, source } = await chooseMilestone(named);
+  const name = milestone.name.slice(`${capstoneName}-`.length);
+  const hint = milestoneHints[milestone.name]?.[Number(level) - 1];
+  const title = `Milestone ${milestoneNames.indexOf(name) + 1}, ${milestone.title}`;
+  const lines = [
+    ...wrapToColumns(`${title}: ${milestone.adds}`, textWidth),
+    '',
+    ...wrapToColumns(`General hint ${level} of ${levels.length}. ${hint}`, textWidth),
+    '',
+    `The lesson: ${formatPageCommand(capstoneName)}`,
+    `Message and field names: ${formatPageCommand('figure-2')}`,
+    `To check your work: ${formatCommand('watch')} ${capstoneName}`,
+  ];
+
+  const nextLevel = levels[levels.indexOf(level) + 1];
+  if (nextLevel !== undefined) {
+    lines.push(`For the next hint: ${formatCommand('hint')} ${name} ${nextLevel}`);
+  }
+  if (source !== 'named') {
+    const reason =
+      source === 'last-check'
+        ? 'The last check of your capstone ended at this milestone.'
+        : 'No check of your capstone is on record, so this is the first milestone.';
+    const advice = `For another one, use its name in place of \`${capstoneName}\`: ${milestoneNames.join(', ')}.`;
+    lines.push('', ...wrapToColumns(`${reason} ${advice}`, textWidth));
+  }
+  return `${lines.join('\n')}\n`;
+}
 
 /**
  * Lists the gaps that are left in the student's file, which may be from an earlier release. Without

@@ -30,13 +30,14 @@ import { requireByName, UsageError } from '../../lib/terminal/flags.ts';
 import { formatCommand } from '../../lib/terminal/format-command.ts';
 import { readTrace } from '../../lib/trace/files.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
+import { formatNodeArguments } from '../grader/debug/node-arguments.ts';
 import { loadOpeningFromFile, loadWholeNodeView, readLesson } from '../grader/student-runs.ts';
 import type { OpenedNode } from '../grader/submission/open-node.ts';
 import { openNode } from '../grader/submission/open-node.ts';
 import type { ChosenMilestone } from './common/current-milestone.ts';
 import { chooseMilestone } from './common/current-milestone.ts';
 import type { NodeFlags } from './common/open-chapter.ts';
-import { buildOpenOptions, formatNodeArguments } from './common/open-chapter.ts';
+import { buildOpenOptions } from './common/open-chapter.ts';
 import { requireProjectPath } from './common/project.ts';
 import { capstoneName } from './common/target.ts';
 

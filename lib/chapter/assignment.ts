@@ -2,6 +2,7 @@
 // stand-alone task that has a chapter's shape, such as Figure 2 of the Raft paper with a choice of
 // extra features.
 
+import type { Property } from '../checks/property.ts';
 import type { Act } from '../cluster/step.ts';
 import type { NodeId } from '../node/contract.ts';
 import type { RuleInfo } from '../rules/rule.ts';
@@ -27,6 +28,11 @@ export interface Assignment extends Chapter {
    * transfers were not tested`.
    */
   readonly untested?: string;
+  /**
+   * The shortest run that violates a property may leave no way to do harm. For such a property,
+   * this names a lesson's run in which the student's node does the harm.
+   */
+  readonly harmScenarios?: ReadonlyMap<Property, string>;
   /** More runs to replay, on freshly started nodes. An act is one input, such as a crash. */
   readonly schedules?: readonly {
     readonly nodes: readonly NodeId[];

@@ -13,8 +13,8 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Book } from '../../../lib/stepper/guide.ts';
 import { openStepper } from '../../../lib/stepper/open.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
 import { loadChapterByName, chapterNames, requireChapterExercise } from './chapter-names.ts';
 import { findProjectFolder, hasTodosInProject, requireProjectPath } from './project.ts';
 
@@ -103,18 +103,6 @@ export const buildOpenOptions = ({ exec, build, allowUnsandboxed }: NodeFlags) =
   allowUnsandboxed,
   project: findProjectFolder(),
 });
-
-/** Returns the arguments that select the same node again, as in `. --exec 'ruby raft.rb'`. */
-export function formatNodeArguments(path: string, flags: NodeFlags): string {
-  const { exec, build, allowUnsandboxed } = flags;
-  const words = [
-    path,
-    ...(build === undefined ? [] : ['--build', build]),
-    ...(exec === undefined ? [] : ['--exec', exec]),
-    ...(allowUnsandboxed ? ['--allow-unsandboxed'] : []),
-  ];
-  return words.map((word) => quoteForShell(word)).join(' ');
-}
 
 /** A chapter's node includes the earlier chapters' rules, so it answers their exercises, too. */
 export function markSpoilers(chapter: Chapter): Chapter {

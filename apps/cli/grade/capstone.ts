@@ -78,7 +78,7 @@ export function selectCapstoneStages(
   return milestones.filter(({ name }) => chosen.some((each) => name === `${capstoneName}-${each}`));
 }
 
-/** Notes the milestone to work on, for `run` and `hint`. A check of only some of them can't tell. */
+/** Notes the milestone to work on, for `run` and `hint`. A partial check can't tell. */
 export function rememberMilestone(stages: readonly Assignment[], { tests }: Report): void {
   if (!milestones.every((each) => stages.includes(each))) return;
 

@@ -41,6 +41,8 @@ import {
   resolveFileIgnoringCase,
   courseSettingsFile,
 } from '../../grader/course/course.ts';
+import type { RunOutputOptions } from '../../grader/debug/write-run.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
 import { withDownloads } from '../../grader/gradebook/downloads.ts';
 import {
   NeedsRepairError,
@@ -243,8 +245,7 @@ async function gradeOneSubmission(
 ): Promise<GradingOutcome> {
   const { path, commands } = target;
   const { asked, isLocalCapstone } = choice;
-  const runsFolder =
-    flags.runs ?? join(defaultRunsFolder(flags), isLocalCapstone ? capstoneName : '');
+  const runsFolder = chooseRunsFolder(choice, flags);
   assertOutputsReplaceable(flags, runsFolder, [path]);
 
   const ownFile = findFileSavedLast(target, choice, flags);
@@ -269,17 +270,17 @@ async function gradeOneSubmission(
     };
     submission = await chooseBestLanguage(submission, asked, grading);
 
-    // `program` is the file for the debugger command that is printed with a failing run.
-    const program = isForTerminal(flags)
-      ? findDebuggableFile(ownFile ?? path, submission, flags)
-      : undefined;
+    const runs = {
+      folder: runsFolder,
+      ...describeNode(ownFile ?? path, submission, choice, flags),
+    };
     // A student who checks their own project means the assigned files, whatever drafts lie nearby.
     const isOwnCheck = choice.path === undefined && !isLocalCapstone && isForTerminal(flags);
     const graded = isOwnCheck ? { ...submission, rivals: [] } : submission;
     const { report, doubt } = await gradeDespiteDoubt(graded, asked, {
       ...grading,
       skipTypes: flags.skipTypes ?? false,
-      runs: { folder: runsFolder, program, asksFirst: shouldDebuggerAsk(choice, flags) },
+      runs,
       ...(isForTerminal(flags) && createFirstCrashPrinter()),
       hasSpareThread: workers.size > 1,
     });
@@ -311,6 +312,28 @@ function findFileSavedLast(
 ): string | undefined {
   const isAtHome = isUsersOwnCapstone(choice, flags) && !isPlatformFormat(flags.format);
   return isAtHome && !commands && isFolder(path) ? requireCapstoneFile(path) : undefined;
+}
+
+/** Says how the commands that are printed with a failing run may name the node at `path`. */
+function describeNode(
+  path: string,
+  submission: Submission,
+  choice: GradeChoice,
+  flags: Flags,
+): Omit<RunOutputOptions, 'folder'> {
+  if (!isForTerminal(flags)) return {};
+
+  const program = findDebuggableFile(path, submission, flags);
+  const forDebugger = { program, asksFirst: shouldDebuggerAsk(choice, flags) };
+  // With `--course`, the reader may be a teacher, who wants to see the run, not to run the code.
+  if (flags.course !== undefined) return forDebugger;
+
+  // `--exec` needs the program's folder.
+  const node = flags.exec === undefined ? (program ?? path) : path;
+  const [assignment, ...others] = submission.chapters;
+  // `run` takes only one instructor's chapter, and would apply it to every trace.
+  if (others.length > 0 && submission.chapters.some(({ own }) => own)) return forDebugger;
+  return { ...forDebugger, nodeArguments: formatNodeArguments(node, flags, assignment) };
 }
 
 /** The debugger asks before it runs somebody else's code outside the sandbox. */
@@ -427,6 +450,9 @@ const chooseSeed = (course: Course) => course.seed ?? randomInt(1_000_000);
  * no use.
  */
 const isForTerminal = ({ out, format }: Flags) => out === undefined && format === 'text';
+
+const chooseRunsFolder = ({ isLocalCapstone }: GradeChoice, flags: Flags) =>
+  flags.runs ?? join(defaultRunsFolder(flags), isLocalCapstone ? capstoneName : '');
 
 /** The runs go beside the result, if that is a regular file. */
 function defaultRunsFolder({ out }: Flags): string {

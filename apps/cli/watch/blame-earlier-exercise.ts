@@ -66,7 +66,7 @@ export async function findEarlierMistake(
 
   const problem = exercise ? blameExercise(exercise, fault.problem, source) : fault.problem;
   const loadExercise = async () => (await buildSubmissionOpening(chapter, submission)).exercise;
-  const answer = { ...buildFailureAnswer(failure, loadExercise), problem };
+  const answer = { ...buildFailureAnswer(failure, { loadExercise }), problem };
 
   // The hints come from the chapter with the mistake, which by default is the watched chapter.
   const blamedRule = failure.finding?.rule;

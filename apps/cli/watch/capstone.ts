@@ -21,6 +21,9 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import { applyStyle } from '../../../lib/terminal/text.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { gradeCapstoneStages } from '../../grader/capstone.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
+import { findBegunCapstoneFile } from '../../grader/submission/begun-capstone.ts';
+import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import {
@@ -73,11 +76,18 @@ export async function createCapstoneWatchTarget(
   // All saves share one seed, so that an unchanged program keeps its verdict.
   const seed = randomInt(1_000_000);
 
+  /** `--exec` needs a folder. In any other folder, the file that was saved last counts. */
+  function locateNode(): string {
+    if (flags.exec !== undefined) return folder;
+    return folder === path ? (findBegunCapstoneFile(folder) ?? folder) : path;
+  }
+
   async function grade(listener: WatchListener): Promise<CheckedSave> {
     const grading = await buildLocalCapstoneGrading(stages, workers, await loadCurrentCourse());
     const program = { path, ...flags, offersDebugger: true };
     return gradeWithDiagnostics(listener, async (observers) => {
-      const options = { ...grading, seed, skipTypes: false, ...observers };
+      const runs = { ...grading.runs, nodeArguments: formatNodeArguments(locateNode(), flags) };
+      const options = { ...grading, runs, seed, skipTypes: false, ...observers };
       const onReached = ({ title }: Assignment) => observers.onMilestone?.(title);
       const report = await gradeCapstoneStages(program, stages, options, onReached);
       return attachProgramSources(report, folder);
@@ -89,7 +99,9 @@ export async function createCapstoneWatchTarget(
 
   async function check(listener: WatchListener): Promise<WatchAnswer> {
     const checked = await grade(listener);
-    const answer = buildCapstoneAnswer(stages, checked);
+    // `watch` has already run the node as its user's own work, wherever it is.
+    const ownNode = { path: locateNode(), ...flags, project: folder };
+    const answer = buildCapstoneAnswer(stages, checked, ownNode);
     if (listener.signal?.aborted) return answer;
     if (isInProjectCapstone(path)) rememberMilestone(stages, checked.report);
 
@@ -144,14 +156,20 @@ function announcePassedStage(
   return withPrintedSample({ kind: 'solved', problem }, report);
 }
 
-function buildCapstoneAnswer(stages: readonly Assignment[], checked: CheckedSave): WatchAnswer {
+type OwnNode = Omit<OpenNodeOptions, 'assignment'>;
+
+function buildCapstoneAnswer(
+  stages: readonly Assignment[],
+  checked: CheckedSave,
+  ownNode: OwnNode,
+): WatchAnswer {
   const { report } = checked;
   const next = nextOf(stages, report.tests);
   const reached = stages.filter((stage) => isReached(stage, report.tests));
   const title = applyStyle('strong', 'Capstone');
   const tests = formatTestList(reached, next, report);
 
-  const body = explainStage(next, stages, checked);
+  const body = explainStage(next, stages, checked, ownNode);
   const error = findBlockingCompilerError(checked, next ? body.problem : undefined);
   if (error) return { ...error, progress: title, tests };
 
@@ -172,6 +190,7 @@ function explainStage(
   next: Assignment | undefined,
   stages: readonly Assignment[],
   checked: CheckedSave,
+  ownNode: OwnNode,
 ): WatchAnswerBody {
   const { report, typeCheckerCrash } = checked;
   const tests = next ? listStageTests(next, report) : [];
@@ -186,7 +205,7 @@ function explainStage(
     return withPrintedSample({ kind: 'solved', problem }, report);
   }
 
-  const failure = buildFailureAnswer(test);
+  const failure = buildFailureAnswer(test, { ownNode: { ...ownNode, assignment: next } });
   // `isMain` marks the failure that the grader wants the student to look at first.
   const hasFailingRunOrLine = test.isMain || test.line !== undefined;
   if (hasFailingRunOrLine) return failure;

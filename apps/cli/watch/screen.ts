@@ -133,8 +133,11 @@ function layOutProblemView(
   const hint = view.hint === 0 ? undefined : answer.hints?.[view.hint - 1];
 
   let footer: string[] = [];
-  if (hint) footer = wrapToColumns(formatHint(hint), columns);
-  else if (!hidesNotes) footer = layOutTypeNotes(answer, columns);
+  if (hint) {
+    footer = wrapToColumns(formatHint(hint), columns);
+  } else if (!hidesNotes) {
+    footer = [...layOutHarm(answer, columns), ...layOutTypeNotes(answer, columns)];
+  }
   if (footer.length > 0) footer = ['', ...footer];
 
   const { problem } = answer;
@@ -149,6 +152,14 @@ function layOutAnswerProblem({ problem, kind, draw }: WatchAnswer, size: Termina
   const indentColumns = 2;
   const clusterDrawing = draw?.(size.columns - indentColumns);
   return layOutProblem(marks[kind], problem, size, clusterDrawing);
+}
+
+function layOutHarm({ harmCommand }: WatchAnswer, columns: number): string[] {
+  if (harmCommand === undefined) return [];
+  return wrapToColumns(
+    `See your node do the harm: ${sanitizeLine(harmCommand, maxNoteCharacters)}`,
+    columns,
+  );
 }
 
 function layOutTypeNotes({ typeNotes = [] }: WatchAnswer, columns: number): string[] {

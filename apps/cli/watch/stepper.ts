@@ -16,21 +16,31 @@ import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { stepThrough } from '../../../lib/stepper/terminal.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
+import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
+import { openNode } from '../../grader/submission/open-node.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
+import { takeOverTrace } from '../run-node.ts';
 
-/** Without a step, the stepper opens at the last one. */
+/** Without a step, the stepper opens at the last one. With `ownNode`, that node makes the moves. */
 export async function openFailureInStepper(
   traceText: string,
   problem: Problem,
   step = Infinity,
   exercise?: ExerciseView,
+  ownNode?: OpenNodeOptions,
 ): Promise<void> {
   const trace = parseTrace(traceText, 'the failing run');
 
   // If `watch` holds back the fix (`problem.answer`) as a hint, the trace must not give it away.
   const shownTrace = problem.answer ? withProblemAsFinding(problem, trace, step) : trace;
-  await openTraceInStepper(shownTrace, step, exercise);
+  if (!ownNode) return openTraceInStepper(shownTrace, step, exercise);
+
+  await using opened = await openNode(ownNode);
+  const shownStep = Math.min(step, trace.header.steps);
+  const args = formatNodeArguments(ownNode.path, ownNode);
+  await takeOverTrace(shownTrace, ownNode.assignment, opened, { step: `${shownStep}` }, args);
 }
 
 /** Resolves when the student leaves the stepper. */

@@ -162,7 +162,7 @@ async function openSourceFile(
   const language = languageOf(file.name);
   const isPythonOrGo = language === 'Python' || language === 'Go';
 
-  if (scope.isCapstone || (isPythonOrGo && asksForFullRaft(scope))) {
+  if (scope.isCapstone || (isPythonOrGo && scope.chapters.length === 1)) {
     const enclosingFolders = openIfFolder(folder);
     const found = { file, enclosingFolders, path: [file.name], isPassedAlone: true };
     const contents = { files: [], problems: [] };
@@ -170,7 +170,7 @@ async function openSourceFile(
   }
   if (isPythonOrGo) {
     throw new SubmissionRefusedError(
-      `The file ${title} is written in ${language}, so it can't be graded as an exercise file. To grade it as the capstone, add \`--chapter capstone\`. To grade it for a chapter, pass its folder, and use \`--exec\` to give the command that starts it.`,
+      `The file ${title} is written in ${language}, so its name doesn't tell what to grade it against. Add \`--chapter capstone\`, or \`--chapter N\` for one chapter.`,
     );
   }
 
@@ -442,7 +442,7 @@ function describeMissingExercise(
   const message = `No exercise was found in ${sanitizeLine(title)}. Expected ${plainName}${name}/exercise.ts${comma} or ${name}.ts, but ${describeFiles(files)}.`;
 
   if (files.some(isRaftSource)) {
-    return `${message} To grade this submission as the capstone, add \`--chapter capstone\`.`;
+    return `${message} To grade this submission as the capstone, use \`grade --chapter capstone\`.`;
   }
   if (assignments.length > 1 && files.some(({ file }) => isScriptFileName(file.name))) {
     return `${message} If one of those is an exercise, name it after its chapter.`;

@@ -4,7 +4,7 @@
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { withFeatures } from '../../teaching/features.ts';
-import { milestonesWithoutDisk } from './without-disk.ts';
+import { harmScenarios, milestonesWithoutDisk } from './without-disk.ts';
 
 /** The milestones, in the order in which a student reaches them. */
 export const milestones: readonly Assignment[] = [
@@ -15,6 +15,7 @@ export const milestones: readonly Assignment[] = [
     // `includes` lists other assignments whose runs are played, too. Figure 2 lists the earlier
     // milestones there, but a student who gets here has already been through them.
     includes: [],
+    harmScenarios,
     name: 'capstone-restart',
     title: 'Restart',
     adds: 'The disk: write currentTerm, votedFor, and the log before you rely on them, and start from them after a crash.',

@@ -6,6 +6,7 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { goalRun } from '../../../lib/chapter/graded-run.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import { majorityElects } from '../../../lib/trials/liveness/elections.ts';
 import {
   repairsLogs,
@@ -30,6 +31,9 @@ const assignmentLike = (chapter: Chapter): Assignment => ({
   // The grader replays this chapter's scripted runs.
   scenariosFrom: [chapter],
 });
+
+/** The grader's run against the commit rule has no rival entry that could replace the write. */
+export const harmScenarios = new Map([[commitNeedsOwnTerm, 'figure-8']]);
 
 /** The milestones in order. `adds` says what the student has to write for each. */
 export const milestonesWithoutDisk: readonly Assignment[] = [
@@ -73,5 +77,6 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
       runs: [goalRun(majorityElects), goalRun(successorCommits), goalRun(repairsLogs)],
     }),
     scenariosFrom: [partitions],
+    harmScenarios,
   },
 ];

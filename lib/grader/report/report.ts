@@ -83,6 +83,8 @@ export interface TestResult {
   readonly line?: number;
   /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;
+  /** For a student's own check, the command that plays a run in which their node does harm. */
+  readonly harmCommand?: string;
   /** The command that debugs a step of the failing run, if one file is graded in a terminal. */
   readonly debug?: DebugCommand & {
     /** A step of the node at the other end of a message, if the fault can be there, too. */

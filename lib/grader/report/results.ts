@@ -73,7 +73,7 @@ export interface ResultContext {
   readonly diagnosis?: Diagnosis | undefined;
   /** The diagnosed failure's run, in the forms in which a student can open it. */
   readonly shown?:
-    | Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes' | 'debug'>
+    | Pick<UnscoredResult, 'picture' | 'command' | 'harmCommand' | 'trace' | 'notes' | 'debug'>
     | undefined;
   readonly source?: GradedSource | undefined;
   /** The node that was judged. An explanation may call its functions, to quote their results. */

@@ -213,10 +213,13 @@ function formatFailureLines(test: TestResult, { isTerminal }: { isTerminal: bool
 
 /** Formats the commands that show the run of a failure, and that debug its steps. */
 export function formatReplayCommands(
-  { command, debug }: TestResult,
+  { command, harmCommand, debug }: TestResult,
   isTerminal: boolean,
 ): string[] {
   const lines = command === undefined ? [] : wrapCommand('See this run:', command, isTerminal);
+  if (harmCommand !== undefined) {
+    lines.push(...wrapCommand('See your node do the harm:', harmCommand, isTerminal));
+  }
   if (!debug) return lines;
 
   const debugSteps = debug.other ? [debug, debug.other] : [debug];

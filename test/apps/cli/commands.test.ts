@@ -58,8 +58,7 @@ const misspelledHelp = [
   zoo,
 ].map((command): Mistake => [command, '--hepl', "Unknown option '--hepl'. Did you mean --help?"]);
 
-const missingOrMisspelledChapter = [hint, search, watch].flatMap((command): Mistake[] => [
-  [command, '', "Missing required argument 'chapter'. Use `--help` to see the usage."],
+const misspelledChapter = [hint, search, watch].flatMap((command): Mistake[] => [
   [command, 'votng', "There is no chapter 'votng'. Did you mean 03-voting?"],
   [command, 'course/3', "'course/3'. Did you mean 03-voting?"],
   [command, 'chapters/03-voting/', "'chapters/03-voting/'. Did you mean 03-voting?"],
@@ -69,7 +68,9 @@ const missingOrMisspelledChapter = [hint, search, watch].flatMap((command): Mist
 // checkout: README.md stands for a file of the wrong kind, and docs for a folder of the wrong kind.
 const mistakes: readonly Mistake[] = [
   ...misspelledHelp,
-  ...missingOrMisspelledChapter,
+  ...misspelledChapter,
+  [search, '', "Missing required argument 'chapter'. Use `--help` to see the usage."],
+  [hint, '', "Missing required argument 'what'. Use `--help` to see the usage."],
   [
     bench,
     '3',

@@ -3,7 +3,9 @@
 // second of three hints for one of them.
 
 import test from 'tape';
-import { formatRuleHint, formatGapList } from '../../../apps/cli/hint.ts';
+import { formatHint, formatRuleHint, formatGapList } from '../../../apps/cli/hint.ts';
+import { milestoneHints } from '../../../chapters/capstone/teaching/hints.ts';
+import { milestoneNames } from '../../../chapters/teaching/feature-names.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { listGaps, findTodoLines } from '../../../lib/exercise/gaps.ts';
@@ -60,6 +62,23 @@ test('the condition that chapter 4 adds to grant-vote is in the second hint, not
   const revealsCondition = outputs.map((output) => unwrap(output).includes(newCondition));
   t.deepEqual(revealsCondition, [false, true]);
   t.end();
+});
+
+test('each milestone has three hints, and each but the last offers the next', async (t) => {
+  for (const name of milestoneNames) {
+    const outputs = await Promise.all(['1', '2', '3'].map((level) => formatHint([name, level])));
+
+    const hints = milestoneHints[`capstone-${name}`];
+    const shown = outputs.map((output) => hints.filter((hint) => unwrap(output).includes(hint)));
+    t.deepEqual(
+      shown,
+      hints.map((hint) => [hint]),
+      name,
+    );
+    // "For the next hint: npm run hint -- repair 2"
+    const offered = outputs.map((output) => /next hint: .* (\S+ \d)\n/.exec(output)?.[1]);
+    t.deepEqual(offered, [`${name} 2`, `${name} 3`, undefined]);
+  }
 });
 
 test('the list has every gap of an exercise from an earlier release', (t) => {

@@ -3,7 +3,15 @@
 // Restart. `nodeAfter(n)` is the source of a node that passes only the first n of them.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
@@ -134,11 +142,47 @@ test('the report is about the first unsafe milestone, and offers a command that 
   t.match(stdout, /│ That breaks "[^]*│ ▶ +\d+ +. +gets [^]*See this run/);
   t.match(stdout, /\n\? Restart: 0 of \d+ points\. Not counted yet/, 'the node has no disk');
 
-  // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.trace.jsonl"
+  // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.trace.jsonl
+  // capstone/raft.ts --step 9"
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   const printedRun = runCommand(project, `${command} --print`).stdout;
 
+  t.match(command, /\.trace\.jsonl capstone\/raft\.ts --step \d+$/);
   t.match(printedRun, /A leader commits by an entry of its own term/);
+
+  const [, harmCommand = ''] = /do the harm: npx raft-notebook (.*)/.exec(stdout) ?? [];
+  t.match(runCommand(project, `${harmCommand} --print`).stdout, /Leader Completeness/, harmCommand);
+  t.match(runCommand(project, 'hint capstone').stdout, /^Milestone 4, Commit safely/);
+
+  saveNode(project, nodeAfter(4));
+  const afterRepair = runCommand(project, `${command} --print`);
+
+  t.equal(afterRepair.status, 0, 'the same command runs after a repair');
+  t.notEqual(afterRepair.stdout, printedRun, 'and plays the new code');
+  t.end();
+});
+
+test('for a teacher or a platform, the printed command names no node', (t) => {
+  const project = createProjectWithNode(countingVotesTwice(nodeAfter(1)));
+  cpSync(join(project, 'capstone/raft.ts'), join(project, 'class/ada/raft.ts'));
+  const course = createFolderWith({ 'course.json': '{}' });
+  const gradeElect = (args: string) =>
+    runCommand(project, `grade elect ${args} --skip-types --seed 1`).stdout;
+  const read = (file: string) => readFileSync(join(project, file), 'utf8');
+
+  gradeElect('capstone/raft.ts --out result.txt');
+  gradeElect('class --all');
+  const reports = {
+    '--out': read('result.txt'),
+    '--all': read('graded/ada.txt'),
+    '--course': gradeElect(`capstone/raft.ts --course ${course}`),
+    '--format': gradeElect('capstone/raft.ts --format tap'),
+  };
+
+  // "run graded/runs/capstone/elect/safety.trace.jsonl --step 4"
+  for (const [flag, report] of Object.entries(reports)) {
+    t.match(report, /run \S+\.trace\.jsonl --step \d/, flag);
+  }
   t.end();
 });
 

@@ -234,8 +234,11 @@ test('`hint` lists no gaps once every rule of the handout is written', (t) => {
   t.end();
 });
 
-test("plain `watch` and `progress` give the command for the handout's chapter", (t) => {
-  t.match(witness.run('watch').text, /run: npx raft-notebook watch 21 $/);
+test("plain `watch` checks the handout's chapter, and `progress` gives the command for it", (t) => {
+  t.match(
+    witness.run('watch', '--once').text,
+    /Chose `watch 21`: chapters.21-witness.exercise\.ts/,
+  );
   t.match(witness.run('progress').text, /To check it: npx raft-notebook watch 21/);
   t.end();
 });

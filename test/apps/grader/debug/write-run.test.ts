@@ -3,6 +3,7 @@
 
 import test from 'tape';
 import { record } from '../../../../apps/api/traces.ts';
+import { formatNodeArguments } from '../../../../apps/grader/debug/node-arguments.ts';
 import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
@@ -27,6 +28,13 @@ longTest('a step that changes nothing is explained only if it is the one to blam
   const blamingRefusal = writeRunTrace(trace, output, refusalStep);
 
   t.deepEqual([explainsRefusal(withoutBlame), explainsRefusal(blamingRefusal)], [false, true]);
+  t.end();
+});
+
+test("a program's commands are quoted, and its folder cannot pass for a flag", (t) => {
+  const words = formatNodeArguments('-mine', { build: 'cc -o raft raft.c', exec: './raft' });
+
+  t.equal(words, "./-mine --build 'cc -o raft raft.c' --exec ./raft");
   t.end();
 });
 
