@@ -3,6 +3,7 @@
 // In each case, the student can make moves, and an assignment's checks watch every step.
 
 import { statSync } from 'node:fs';
+import { basename } from 'node:path';
 import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
@@ -44,27 +45,15 @@ import { capstoneName } from './common/target.ts';
 type Flags = StepperFlags & NodeFlags;
 
 /** A scenario that a node of Figure 2 can play, and the first milestone that covers it. */
-interface Lesson extends Pick<Scenario, 'name' | 'title'> {
-  readonly scenario: Scenario;
+interface Lesson extends Scenario {
   readonly chapter: Chapter;
   readonly milestone: Assignment;
 }
 
-/**
- * The last milestone is shown as chapter 8, whose runs deliver pre-votes. A scenario with a variant
- * is scripted for other rules than its chapter's.
- */
+/** The last milestone is shown as chapter 8, whose runs deliver pre-votes. */
 const lessons: readonly Lesson[] = milestones.slice(0, -1).flatMap((milestone) => {
   const chapter = chapterOf(milestone);
-  return chapter.scenarios
-    .filter(({ variant }) => variant === undefined)
-    .map((scenario) => ({
-      name: scenario.name,
-      title: scenario.title,
-      scenario,
-      chapter,
-      milestone,
-    }));
+  return chapter.scenarios.map((scenario) => ({ ...scenario, chapter, milestone }));
 });
 
 export async function runCapstone(
@@ -85,12 +74,13 @@ export async function runCapstone(
   await using opened = await openNode({ ...buildOpenOptions(flags), path, assignment });
   const own = await loadWholeNode(assignment, opened, formatNodeArguments(path, flags));
 
-  if (saved) return await showTrace(own, replaySavedRun(own, saved), flags, saved);
+  if (saved) return await showReplay(own, saved, flags);
 
   const writesAllLessons = out !== undefined && isFolderName(out) && moves === undefined;
   if (lesson || writesAllLessons) return await openRuns(selectLessons(own, lesson), flags);
 
-  return await showTrace(own, recordFreshCluster(own, describeFreshCluster(chosen)), flags);
+  const fresh = recordFreshCluster(own, describeFreshCluster(chosen));
+  return await openRuns(selectSingleRun(loadOwnRun(own, fresh)), flags);
 }
 
 function describeFreshCluster({ milestone, source }: ChosenMilestone): string {
@@ -98,7 +88,7 @@ function describeFreshCluster({ milestone, source }: ChosenMilestone): string {
   const whyThisMilestone = {
     named: '.',
     'last-check': `, which you were working on when your code was last graded. ${other}`,
-    unchecked: `, the first milestone, because your code has not been graded here yet. ${other}`,
+    unchecked: `, the first milestone, because the whole capstone has not been graded here yet. ${other}`,
   }[source];
 
   return (
@@ -113,7 +103,7 @@ function selectLessons(own: OwnNode, first: Lesson | undefined): RunSelection {
   const load = (position: number) => {
     const lesson = lessons[position];
     if (!lesson) throw new Error(`there is no lesson ${position}`);
-    return loadOwnRun(own, replayLesson(own, readLesson(lesson.chapter, lesson.scenario)));
+    return loadOwnRun(own, replayLesson(own, readLesson(lesson.chapter, lesson)));
   };
 
   const at = (position: number) => runs.getOrInsertComputed(position, load);
@@ -168,7 +158,7 @@ export async function runTraceOnNode(
   }
 
   const own = prepareNode({ assignment: chapter, exercise: opening.exercise }, opened, args);
-  return await showTrace(own, replaySavedRun(own, trace), traceFlags, trace);
+  return await showReplay(own, trace, traceFlags);
 }
 
 /**
@@ -196,7 +186,7 @@ export async function takeOverTrace(
   args = formatNodeArguments(opened.chosenPath ?? opened.title, {}),
 ): Promise<void> {
   const own = await loadWholeNode(assignment, opened, args);
-  return showTrace(own, replaySavedRun(own, trace), flags, trace);
+  return showReplay(own, trace, flags);
 }
 
 async function loadWholeNode(assignment: Assignment, opened: OpenedNode, args: string) {
@@ -214,7 +204,7 @@ function prepareNode(own: OwnNode, { title }: OpenedNode, args: string): OwnNode
   const { assignment, exercise } = own;
   const { name, standsIn } = assignment;
   const checks = standsIn ? name : `chapter ${parseChapterNumber(name)}`;
-  const heading = `${title} · checks of ${checks}`;
+  const heading = `${basename(title)} · checks of ${checks}`;
 
   const node = withContract(exercise.student.node, assignment);
   const student = { ...exercise.student, node, heading, args };
@@ -239,12 +229,16 @@ function withContract(node: RaftNode, assignment: Assignment): RaftNode {
   };
 }
 
-/** `recorded` is the run that `trace` is a replay of. */
-function showTrace(own: OwnNode, trace: Trace, flags: StepperFlags, recorded = trace) {
-  // The command that `grade` prints names a step, which the repaired node may not reach.
-  const step = Number(flags.step);
-  const isSkipped = step > trace.steps.length && step <= recorded.steps.length;
-  const shown = isSkipped ? { ...flags, step: String(trace.steps.length) } : flags;
+function showReplay(own: OwnNode, recorded: Trace, flags: StepperFlags): Promise<void> {
+  const run = loadOwnRun(own, replaySavedRun(own, recorded));
+  const { header, steps } = run.recorded;
 
-  return openRuns(selectSingleRun(loadOwnRun(own, trace)), shown);
+  const requested = /^\d+$/.test(flags.step ?? '') ? Number(flags.step) : Infinity;
+  if (requested > recorded.steps.length) return openRuns(selectSingleRun(run), flags);
+
+  // The command that `grade` prints names a step, which a repaired node may not reach. Wherever the
+  // student lands, they must see what the replay has found.
+  const step = Math.min(requested, steps.length);
+  const prefaced = { ...run, preface: { step, says: header.about } };
+  return openRuns(selectSingleRun(prefaced), { ...flags, step: String(step) });
 }

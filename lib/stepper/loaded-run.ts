@@ -57,6 +57,8 @@ export interface LoadedRun {
   readonly setting: PictureSetting;
   /** Set if the run is, or may be, that of a student's node. */
   readonly exercise?: ExerciseView;
+  /** A text to show above one step, because the reader opens the run there. */
+  readonly preface?: { readonly step: number; readonly says: string };
   /** The trace exactly as the nodes made it. Use this one for a replay. */
   readonly recorded: Trace;
   /** The stops, in order. Their positions are not step numbers; see `findStopOfStep`. */

@@ -17,6 +17,7 @@ import {
   labelWidth,
   ruleVariantLines,
   outcomeLines,
+  stepPrefaceLines,
   turningPointLines,
 } from './stop-text.ts';
 import { summarizeFoldedSteps, hasAuthoredStory, findSkippedHeartbeat } from './print-omissions.ts';
@@ -57,6 +58,7 @@ export function formatStopAsText(run: LoadedRun, stop: StepperStop): string {
   const { nodes, captions } = drawClusterAsText(buildSceneAtStop(run, stop), plainTextWidth);
   return joinPlainParagraphs([
     titleLines(run),
+    stepPrefaceLines(run, stop, plainTextWidth),
     headline,
     [...nodes, ...captions],
     allFieldsLines(run, stop, plainTextWidth),

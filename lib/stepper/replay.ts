@@ -123,8 +123,9 @@ function capturePrints(
 
 function buildErrorPoint(step: number, { node, error = '' }: Step): TurningPoint {
   // The message comes from the user's code, and must not control the terminal.
-  const message = error.replace(/\p{Cc}+/gu, ' ').replace(/\.$/, '');
-  const says = `${message}. So ${node} does nothing in this step.`;
+  const message = error.replace(/\p{Cc}+/gu, ' ');
+  const sentence = /[.?]$/.test(message) ? message : `${message}.`;
+  const says = `${sentence} So ${node} does nothing in this step.`;
   return { step, title: 'Your code fails', says };
 }
 

@@ -62,10 +62,20 @@ export const isWithoutRules = ({ exercise, recorded }: LoadedRun): boolean =>
 
 export function runHeading(run: LoadedRun): string {
   const student = run.exercise?.student;
-  if (student) return student.heading ?? chapterHeading(run.chapter);
+  if (student) {
+    // A node that isn't built on our rules might never reach the state from which the run starts.
+    const isPrepared = run.trace.header.given && !student.byRule;
+    const heading = student.heading ?? chapterHeading(run.chapter);
+    return isPrepared ? `${heading} · prepared state` : heading;
+  }
 
   // A handout's recorded runs name no rules either, but they are the instructor's.
   return isWithoutRules(run) && !run.chapter.own ? 'Your node' : chapterHeading(run.chapter);
+}
+
+export function stepPrefaceLines({ preface }: LoadedRun, stop: StepperStop, width: number) {
+  const isShown = stop.kind === 'step' && stop.step === preface?.step;
+  return isShown ? wrapToColumns(applyStyle('strong', preface.says), width) : [];
 }
 
 export const turningPointLines = ({ title, says }: TurningPoint, width: number): string[] => [

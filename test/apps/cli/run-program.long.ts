@@ -1,6 +1,7 @@
 // Tests `run` with a student's own node in Python: a new cluster, a lesson's run, and a saved run.
 // `--moves` stands in for the keyboard.
 
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
@@ -10,7 +11,7 @@ import { withEdits } from '../../bugs/edited.ts';
 import { createFolderWith } from '../grader/handed-in.ts';
 import { runCliIn } from './command.ts';
 
-const skip = process.platform === 'win32';
+const skip = spawnSync('python3', ['--version']).status !== 0 && !process.env.NO_SKIPS;
 
 const pythonWith = (...edits: Edit[]) => withEdits(readPackageFile('test/plain/raft.py'), edits);
 
@@ -42,7 +43,7 @@ test('`run capstone` opens a cluster that takes moves, and names its checks', { 
   // A client's command is possible even at the first milestone, whose chapter has no log.
   const { text } = run('capstone', '--moves', 'expire A, talk A B, ask A x=1');
 
-  t.match(text, /^capstone.raft\.py · checks of capstone-elect /);
+  t.match(text, /^raft\.py · checks of capstone-elect /);
   t.match(text, /A becomes leader in term 1/);
   t.match(text, /A appends x=1/);
   t.match(text, /No check fails in these steps/);
@@ -86,7 +87,7 @@ test('a saved run is replayed on the node that the command names, or on none', {
   run('commit-safely', '--scenario', 'figure-8', '--out', 'lost.trace.jsonl');
 
   const same = run('lost.trace.jsonl', 'capstone').text;
-  const repaired = run('lost.trace.jsonl', 'repaired.py').text;
+  const repaired = run('lost.trace.jsonl', 'repaired.py', '--step', '9').text;
   const alone = run('lost.trace.jsonl', '--moves', 'crash A');
 
   t.match(same, /checks of capstone-commit-safely .* takes the same 34 steps .* It breaks/);

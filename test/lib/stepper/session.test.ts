@@ -194,6 +194,18 @@ test("m refuses to continue a real system's log, or a run that our rules don't r
   t.end();
 });
 
+test('the footer offers m only in a run that can be continued', (t) => {
+  const { header, steps } = election.trace;
+  const withoutEffects = { header, steps: steps.map((step) => ({ ...step, effects: [] })) };
+
+  const inOurRun = readerOf(election).press('right');
+  const inForeignRun = readerOf(buildLoadedRun(election.chapter, withoutEffects)).press('right');
+
+  t.match(inOurRun, /m move/);
+  t.doesNotMatch(inForeignRun, /m move/);
+  t.end();
+});
+
 longTest('every scenario can be taken over at its end', (t) => {
   const refused = [];
 
