@@ -204,7 +204,9 @@ function prepareNode(own: OwnNode, { title }: OpenedNode, args: string): OwnNode
   const { assignment, exercise } = own;
   const { name, standsIn } = assignment;
   const checks = standsIn ? name : `chapter ${parseChapterNumber(name)}`;
-  const heading = `${basename(title)} · checks of ${checks}`;
+
+  // With `--exec`, the title may be just the current folder.
+  const heading = `${title === '.' ? 'Your node' : basename(title)} · checks of ${checks}`;
 
   const node = withContract(exercise.student.node, assignment);
   const student = { ...exercise.student, node, heading, args };

@@ -93,8 +93,12 @@ export function replaySavedRun(own: OwnNode, saved: Trace): Trace {
     sentences.push('The recorded run missed a deadline, which a replay cannot judge.');
   }
 
+  if (isLostAttack(header)) {
+    sentences.push('The recorded run is a lost attack, which a replay cannot judge.');
+  }
+
   const hasFailed = findFirstViolation(replay) !== undefined;
-  if (isSame && header.findings && header.story && hasSameFailure(replay, header)) {
+  if (isSame && isFromGrader(header) && hasSameFailure(replay, header)) {
     // The grader's captions are still true.
     return { ...saved, header: { ...header, about: sentences.join(' ') } };
   }
@@ -135,12 +139,22 @@ const isMissedDeadline = ({ findings, violation, seed }: TraceHeader): boolean =
   findings !== undefined && violation === undefined && seed !== undefined;
 
 /**
+ * An attack is a script that judges one rule by its own criteria. Its trace is named `attack`, or
+ * after its test, as in `survives-a-late-vote`. The grader's other traces have a story.
+ */
+const isLostAttack = ({ scenario, findings, story }: TraceHeader): boolean =>
+  findings !== undefined && story === undefined && /^(attack$|survives-)/.test(scenario);
+
+const isFromGrader = (header: TraceHeader): boolean =>
+  isLostAttack(header) || (header.findings !== undefined && header.story !== undefined);
+
+/**
  * A step that throws is recorded as a step that does nothing, and without its message. So equal
  * steps don't show that a node still throws, or that it throws the same error.
  */
 function hasSameFailure({ violations, exceptions }: Replay, header: TraceHeader): boolean {
   if (exceptions.length > 0) return false;
-  if (isMissedDeadline(header)) return true;
+  if (isMissedDeadline(header) || isLostAttack(header)) return true;
   return violations.some(({ property }) => property === header.violation?.property);
 }
 

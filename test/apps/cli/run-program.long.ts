@@ -113,6 +113,20 @@ test('a replay counts the acts that it skips, and judges no deadline', { skip },
   t.end();
 });
 
+test('a replay does not judge a lost attack, even if no check fails', { skip }, (t) => {
+  run('elect', '--moves', 'expire A', '--out', 'attack.jsonl');
+  const file = join(project, 'attack.jsonl');
+  const findings = [{ step: 1, title: 'Here it goes wrong', says: 'A is too strict.' }];
+  const fields = JSON.stringify({ scenario: 'attack', findings }).slice(1, -1);
+  writeFileSync(file, readFileSync(file, 'utf8').replace('"scenario":"my-exercise-run"', fields));
+
+  const { text } = run('attack.jsonl', 'capstone');
+
+  t.match(text, /takes the same 1 step .* a lost attack, which a replay cannot judge/);
+  t.match(text, /A is too strict/);
+  t.end();
+});
+
 test('each step shows what the node printed, without control characters', { skip }, (t) => {
   const exec = ['--exec', 'python3 prints.py'];
 
