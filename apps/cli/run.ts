@@ -56,7 +56,7 @@ export const command = withChapterFlags(stepperCommand)
     }
     if (target.kind === 'capstone') {
       refuseChapterFlags(flags, 'the capstone');
-      const { runCapstone } = await import('./run-node.ts');
+      const { runCapstone } = await import('./common/run-node.ts');
       return runCapstone(target.milestone, node, flags);
     }
 
@@ -87,7 +87,7 @@ async function runTrace(
     return openStepper(markSpoilers(chapter), { ...flags, trace: file });
   }
 
-  const { runTraceOnNode } = await import('./run-node.ts');
+  const { runTraceOnNode } = await import('./common/run-node.ts');
   return runTraceOnNode(file, chapter, node ?? '.', flags);
 }
 

@@ -21,7 +21,7 @@ import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
 import { openNode } from '../../grader/submission/open-node.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
-import { takeOverTrace } from '../run-node.ts';
+import { takeOverTrace } from '../common/run-node.ts';
 
 /** Without a step, the stepper opens at the last one. With `ownNode`, that node makes the moves. */
 export async function openFailureInStepper(

@@ -4,43 +4,43 @@
 
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { milestones } from '../../chapters/capstone/teaching/milestones.ts';
-import type { Assignment } from '../../lib/chapter/assignment.ts';
-import { chapterOf } from '../../lib/chapter/assignment.ts';
-import { parseChapterNumber } from '../../lib/chapter/files.ts';
-import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
-import { ValidatingNode } from '../../lib/grader/contract/contract.ts';
-import type { RaftNode } from '../../lib/node/contract.ts';
-import type { LoadedRun } from '../../lib/stepper/loaded-run.ts';
-import type { RunSelection, StepperFlags } from '../../lib/stepper/open.ts';
+import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { chapterOf } from '../../../lib/chapter/assignment.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
+import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
+import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';
+import type { RaftNode } from '../../../lib/node/contract.ts';
+import type { LoadedRun } from '../../../lib/stepper/loaded-run.ts';
+import type { RunSelection, StepperFlags } from '../../../lib/stepper/open.ts';
 import {
   assertTraceFitsChapter,
   isFolderName,
   openRuns,
   refuseScenarioFlag,
   selectSingleRun,
-} from '../../lib/stepper/open.ts';
-import type { OwnNode } from '../../lib/stepper/own-node.ts';
+} from '../../../lib/stepper/open.ts';
+import type { OwnNode } from '../../../lib/stepper/own-node.ts';
 import {
   loadOwnRun,
   recordFreshCluster,
   replayLesson,
   replaySavedRun,
-} from '../../lib/stepper/own-node.ts';
-import { requireByName, UsageError } from '../../lib/terminal/flags.ts';
-import { formatCommand } from '../../lib/terminal/format-command.ts';
-import { readTrace } from '../../lib/trace/files.ts';
-import type { Trace } from '../../lib/trace/trace.ts';
-import { formatNodeArguments } from '../grader/debug/node-arguments.ts';
-import { loadOpeningFromFile, loadWholeNodeView, readLesson } from '../grader/student-runs.ts';
-import type { OpenedNode } from '../grader/submission/open-node.ts';
-import { openNode } from '../grader/submission/open-node.ts';
-import type { ChosenMilestone } from './common/current-milestone.ts';
-import { chooseMilestone } from './common/current-milestone.ts';
-import type { NodeFlags } from './common/open-chapter.ts';
-import { buildOpenOptions } from './common/open-chapter.ts';
-import { requireProjectPath } from './common/project.ts';
-import { capstoneName } from './common/target.ts';
+} from '../../../lib/stepper/own-node.ts';
+import { requireByName, UsageError } from '../../../lib/terminal/flags.ts';
+import { formatCommand } from '../../../lib/terminal/format-command.ts';
+import { readTrace } from '../../../lib/trace/files.ts';
+import type { Trace } from '../../../lib/trace/trace.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
+import { loadOpeningFromFile, loadWholeNodeView, readLesson } from '../../grader/student-runs.ts';
+import type { OpenedNode } from '../../grader/submission/open-node.ts';
+import { openNode } from '../../grader/submission/open-node.ts';
+import type { ChosenMilestone } from './current-milestone.ts';
+import { chooseMilestone } from './current-milestone.ts';
+import type { NodeFlags } from './open-chapter.ts';
+import { buildOpenOptions } from './open-chapter.ts';
+import { requireProjectPath } from './project.ts';
+import { capstoneName } from './target.ts';
 
 type Flags = StepperFlags & NodeFlags;
 
