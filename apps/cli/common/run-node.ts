@@ -2,7 +2,6 @@
 // such nodes, or lets them play a lesson's run. `run TRACE NODE` replays a recorded run on them.
 // In each case, the student can make moves, and an assignment's checks watch every step.
 
-import { statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
@@ -70,7 +69,7 @@ export async function runCapstone(
 
   const chosen = await chooseMilestone(milestoneName);
   const assignment = chosen.milestone;
-  const path = node ?? (flags.exec === undefined ? requireProjectPath(capstoneName) : '.');
+  const path = node ?? requireProjectPath(capstoneName);
   await using opened = await openNode({ ...buildOpenOptions(flags), path, assignment });
   const own = await loadWholeNode(assignment, opened, formatNodeArguments(path, flags));
 
@@ -143,13 +142,6 @@ export async function runTraceOnNode(
   const args = formatNodeArguments(path, flags);
   const traceFlags = { ...flags, trace: file };
   const milestone = findMilestoneOfTrace(chapter, trace);
-
-  // A folder may hold both the chapter's exercise and a capstone. Only a list of rules fires any.
-  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
-  if (milestone && isFolder && trace.steps.every(({ fired }) => !fired)) {
-    await using opened = await openNode({ ...options, path, assignment: milestone });
-    return await takeOverTrace(trace, milestone, opened, traceFlags, args);
-  }
 
   const opening = await loadOpeningFromFile(chapter, path, options);
   await using opened = opening.opened;
