@@ -172,17 +172,19 @@ test('for a teacher or a platform, the printed command names no node', (t) => {
 
   gradeElect('capstone/raft.ts --out result.txt');
   gradeElect('class --all');
+  const tap = gradeElect('capstone/raft.ts --format tap');
   const reports = {
     '--out': read('result.txt'),
     '--all': read('graded/ada.txt'),
     '--course': gradeElect(`capstone/raft.ts --course ${course}`),
-    '--format': gradeElect('capstone/raft.ts --format tap'),
   };
 
   // "run graded/runs/capstone/elect/safety.trace.jsonl --step 4"
   for (const [flag, report] of Object.entries(reports)) {
     t.match(report, /run \S+\.trace\.jsonl --step \d/, flag);
   }
+  t.match(tap, /not ok \d+ - Elect: Is safe/);
+  t.doesNotMatch(tap, /run \S+\.trace\.jsonl/, 'TAP has no such command at all');
   t.end();
 });
 
