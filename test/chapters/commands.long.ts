@@ -2,7 +2,7 @@
 // in a project from `init`. The commands come from the lessons, the headers of exercises, and the
 // walkthroughs (the generated pages in traces/). test/package.long.ts tests that npx finds them.
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
 import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
@@ -49,10 +49,11 @@ function listWalkthroughCommands(): string[] {
   return [...lastCommands.values()];
 }
 
-/** Adds what some commands assume: a solved chapter 8, and a second file for the capstone. */
+/** Adds what some commands assume: a solved chapter 8, a begun capstone, and a second one. */
 function setUpReaderFiles(cwd: string, chapter8Solution: string): void {
   runCliIn(cwd, ['init', '.']);
   writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), chapter8Solution);
+  appendFileSync(join(cwd, 'capstone/raft.ts'), 'export const isBegun = true;\n');
   cpSync(join(cwd, 'capstone/raft.ts'), join(cwd, 'attempt.ts'));
 }
 
@@ -62,6 +63,9 @@ async function assertCommandWorks(t: test.Test, cwd: string, command: string): P
 
   // These need the reader's whole Raft. test/apps/database/capstone.long.ts runs such programs.
   if (words.includes('--node') || words.includes('--exec')) return;
+
+  // So does this, in an installed project. test/apps/cli/grade/test-capstone.long.ts runs it there.
+  if (command === 'test capstone') return;
 
   // A cluster runs until it is stopped, so it only has to get as far as its prompt.
   if (name === 'cluster') {
