@@ -2,7 +2,7 @@
 // in a project from `init`. The commands come from the lessons, the headers of exercises, and the
 // walkthroughs (the generated pages in traces/). test/package.long.ts tests that npx finds them.
 
-import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
 import { listMarkdownPages } from '../../apps/generate/walkthroughs/files.ts';
@@ -53,8 +53,15 @@ function listWalkthroughCommands(): string[] {
 function setUpReaderFiles(cwd: string, chapter8Solution: string): void {
   runCliIn(cwd, ['init', '.']);
   writeFileSync(join(cwd, 'chapters/08-persistence/exercise.ts'), chapter8Solution);
-  appendFileSync(join(cwd, 'capstone/raft.ts'), 'export const isBegun = true;\n');
-  cpSync(join(cwd, 'capstone/raft.ts'), join(cwd, 'attempt.ts'));
+
+  // This node has a state, but does nothing, so grading it stops early.
+  const capstone = join(cwd, 'capstone/raft.ts');
+  const fields = 'currentTerm: 0, votedFor: null, log: [], commitIndex: 0, lastApplied: 0';
+  writeFileSync(
+    capstone,
+    readFileSync(capstone, 'utf8').replace("role: 'follower'", `$&, ${fields}`),
+  );
+  cpSync(capstone, join(cwd, 'attempt.ts'));
 }
 
 async function assertCommandWorks(t: test.Test, cwd: string, command: string): Promise<void> {
