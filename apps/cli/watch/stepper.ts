@@ -2,6 +2,7 @@
 // (recorded runs). There, the student can also make moves, and so continue the run differently.
 // An `ExerciseView` gives the stepper the student's rules, and says which of ours it must not show.
 
+import { dirname } from 'node:path';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Lineup } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
@@ -16,11 +17,13 @@ import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { stepThrough } from '../../../lib/stepper/terminal.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
+import { inferProgramFlags } from '../../grader/capstone.ts';
 import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
 import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
 import { openNode } from '../../grader/submission/open-node.ts';
 import { findLoadedOwnChapter } from '../../own-chapter/load.ts';
 import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
+import { isPythonOrGoFile } from '../common/program-file.ts';
 import { takeOverTrace } from '../common/run-node.ts';
 
 /** Without a step, the stepper opens at the last one. With `ownNode`, that node makes the moves. */
@@ -37,10 +40,20 @@ export async function openFailureInStepper(
   const shownTrace = problem.answer ? withProblemAsFinding(problem, trace, step) : trace;
   if (!ownNode) return openTraceInStepper(shownTrace, step, exercise);
 
-  await using opened = await openNode(ownNode);
+  await using opened = await openNode(inPlace(ownNode));
   const shownStep = Math.min(step, trace.header.steps);
   const args = formatNodeArguments(ownNode.path, ownNode);
-  await takeOverTrace(shownTrace, ownNode.assignment, opened, { step: `${shownStep}` }, args);
+  const named = { ...opened, title: ownNode.path };
+  await takeOverTrace(shownTrace, ownNode.assignment, named, { step: `${shownStep}` }, args);
+}
+
+/**
+ * `watch` runs a Python or Go file where it is, so that is where its run goes on. A copy in the
+ * sandbox may lack something that the program uses, such as a package in a virtual environment.
+ */
+function inPlace(node: OpenNodeOptions): OpenNodeOptions {
+  if (node.exec !== undefined || !isPythonOrGoFile(node.path)) return node;
+  return { ...node, ...inferProgramFlags(node.path), path: dirname(node.path) };
 }
 
 /** Resolves when the student leaves the stepper. */
