@@ -12,6 +12,8 @@ import type { AttackResult } from '../../../lib/exercise/attack-progress.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { packIntoLines, wrapToColumns } from '../../../lib/terminal/text.ts';
 import { formatPageCommand, formatCommand } from '../../../lib/terminal/format-command.ts';
+import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
+import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
 import { resolveInProject } from '../common/project.ts';
 import type { WatchAnswerBody } from './answer.ts';
 import { buildPlainProblem } from './answer.ts';
@@ -23,6 +25,8 @@ interface SolvedExercise {
   readonly isBugHunt: boolean;
   readonly attacks: readonly AttackResult[];
   readonly report: Report;
+  /** A program in another language, which goes on to the next chapter, too. */
+  readonly ownNode?: OpenNodeOptions | undefined;
 }
 
 /** What a screen of 24 rows has left below two rows of news about the latest save. */
@@ -32,7 +36,7 @@ const availableRows = 20;
 const availableColumns = 76;
 
 export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
-  const { chapter, next, isBugHunt, attacks } = solved;
+  const { chapter, next, isBugHunt, attacks, ownNode } = solved;
   if (isBugHunt) return { kind: 'solved', problem: buildPlainProblem('You fixed the bug.') };
 
   const bullets = attacks
@@ -51,7 +55,8 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
   const problem = buildPlainProblem(headline, ...bulletLines, ...advice);
   if (!next) return { kind: 'solved', problem };
 
-  const watchNext = `The exercise: ${formatCommand('watch')} ${parseChapterNumber(next.name)}`;
+  const node = ownNode ? ` ${formatNodeArguments(ownNode.path, ownNode)}` : '';
+  const watchNext = `The exercise: ${formatCommand('watch')} ${parseChapterNumber(next.name)}${node}`;
   return { kind: 'solved', problem, commands: [watchNext] };
 }
 

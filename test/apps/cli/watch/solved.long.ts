@@ -2,6 +2,7 @@
 // has survived, and suggests commands to try. All of that must fit on the screen, and each command
 // must work.
 
+import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
@@ -11,7 +12,7 @@ import { buildSolvedAnswer } from '../../../../apps/cli/watch/solved.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { packageRoot } from '../../../../lib/files/root.ts';
+import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
@@ -117,5 +118,20 @@ test('for a file that `cluster --own` would not find, the manual is suggested in
   t.doesNotMatch(elsewhere, /--own/);
   const [, page] = findSuggestedCommand(elsewhere, 'notebook');
   t.equal(resolveNotebookPage(page), 'docs/database-own-node.html');
+  t.end();
+});
+
+const withPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
+
+test("the command for a program's next chapter names that program", withPython, (t) => {
+  const folder = createFolderWith({ 'node.py': readPackageFile('starters/python/node.py') });
+  const findAdvice = (...node: string[]) =>
+    findSuggestedCommand(
+      runCliIn(folder, ['watch', '1', ...node, '--once']).stdout.split('The exercise:')[1],
+      'watch',
+    ).join(' ');
+
+  t.equal(findAdvice('node.py'), 'watch 2 node.py');
+  t.equal(findAdvice('--exec', 'python3 node.py'), "watch 2 . --exec 'python3 node.py'");
   t.end();
 });
