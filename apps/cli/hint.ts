@@ -95,10 +95,12 @@ async function formatMilestoneHint(named: string | undefined, level: string): Pr
     lines.push(`For the next hint: ${formatCommand('hint')} ${name} ${nextLevel}`);
   }
   if (source !== 'named') {
-    const reason =
-      source === 'last-check'
-        ? 'The last check of your capstone ended at this milestone.'
-        : 'No check of your capstone is on record, so this is the first milestone.';
+    const reason = {
+      'last-check': 'The last check of your capstone ended at this milestone.',
+      'all-passed':
+        'Your capstone passed every milestone in its last check, including this final one.',
+      unchecked: 'No check of your capstone is on record, so this is the first milestone.',
+    }[source];
     const advice = `For another one, use its name in place of \`${capstoneName}\`: ${milestoneNames.join(', ')}.`;
     lines.push('', ...wrapToColumns(`${reason} ${advice}`, textWidth));
   }

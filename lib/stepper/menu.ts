@@ -145,12 +145,16 @@ export function moveMenuLines(menu: StepperMoveMenu, rows: number): string[] {
 }
 
 /** Some moves appear only once they are typed, so the menu's last line gives examples of them. */
-function unlistedMoveLines({ world, powers }: PlayerTurn): string[] {
+function unlistedMoveLines(turn: PlayerTurn): string[] {
+  const { world, powers } = turn;
+
   // `free` has the verbs whose operands the reader may choose freely.
   const unlistedVerbs = powers.free ?? [];
   if (unlistedVerbs.length === 0 || world.nodes.length <= 2) return [];
 
   const pair = world.nodes.slice(0, 2).join(' ');
-  const examples = unlistedVerbs.map((verb) => (verb === 'ask' ? 'x=5, read' : `${verb} ${pair}`));
+  // A node without a state machine, for example, can't serve a read.
+  const requests = ['x=5', 'read'].filter((input) => searchMoves(turn, [], input).length > 0);
+  const examples = unlistedVerbs.flatMap((verb) => (verb === 'ask' ? requests : `${verb} ${pair}`));
   return [applyStyle('quiet', `  Type for more: ${examples.join(', ')}`)];
 }

@@ -16,9 +16,10 @@ import { moveMenuLines } from './menu.ts';
 import type { StepperStop, LoadedRun } from './loaded-run.ts';
 import { buildSceneAtStop } from './loaded-run.ts';
 import type { ScreenAdditions, StepperScreen } from './screen.ts';
-import { drawStepperScreen } from './screen.ts';
+import { drawStepperScreen, formatRunName } from './screen.ts';
 import type { StepperSession } from './session.ts';
 import { isMoveMenu, listPlayBindings, computeNavigationBounds } from './session.ts';
+import { isWithoutRules } from './stop-text.ts';
 import type { InteractiveRuns } from './interactive-run.ts';
 
 type KeyHint = NonNullable<KeyHelp['hint']>;
@@ -52,7 +53,7 @@ function formatPlayStatus(session: StepperSession, runCount: number): string | u
 
   // Outside a challenge, only a move gives the session an earlier one to return to.
   const hasMoved = session.before !== undefined;
-  return hasMoved ? `${run.trace.header.scenario} · with your moves` : undefined;
+  return hasMoved ? `${formatRunName(run)}with your moves` : undefined;
 }
 
 /** Returns the part of the book that comes next, if the run in view is the last one. */
@@ -63,7 +64,7 @@ const findNextExit = (
 
 /** Lists the keys that would do something right now, the most important first. */
 function listFooterKeys(session: StepperSession, runs: InteractiveRuns): KeyHint[] {
-  const { game } = session.interactive;
+  const { loaded: run, game } = session.interactive;
   const playBindings = listPlayBindings(session);
   const bounds = computeNavigationBounds(session, runs);
 
@@ -87,7 +88,8 @@ function listFooterKeys(session: StepperSession, runs: InteractiveRuns): KeyHint
     return [
       ...defaultHints('right', 'left', 'N'),
       ...playHints,
-      ...defaultHints('w', 'f'),
+      ...(isWithoutRules(run) ? [] : defaultHints('w')),
+      ...defaultHints('f'),
       ...nextHint,
       ...defaultHints('g'),
     ];

@@ -14,10 +14,16 @@ import { capstoneName } from './target.ts';
 
 const resolveMilestoneFile = () => resolveInProject('graded/milestone.txt');
 
+/** The file holds this in place of a name once every test of every milestone passes. */
+const allPassed = 'all-passed';
+
 export interface ChosenMilestone {
   readonly milestone: Assignment;
-  /** With `unchecked`, no check of the capstone is on record, so this is the first milestone. */
-  readonly source: 'named' | 'last-check' | 'unchecked';
+  /**
+   * With `unchecked`, no check of the capstone is on record, so this is the first milestone. With
+   * `all-passed`, none is left to work on, so this is the last.
+   */
+  readonly source: 'named' | 'last-check' | 'unchecked' | typeof allPassed;
 }
 
 /** Loads the milestone that a `Target` names, or else the one that the student is working on. */
@@ -25,6 +31,7 @@ export async function chooseMilestone(named: string | undefined): Promise<Chosen
   if (named !== undefined) return { milestone: await loadMilestone(named), source: 'named' };
 
   const saved = readSavedTextOrEmpty(resolveMilestoneFile()).trim();
+  if (saved === allPassed) return { milestone: await loadMilestone('restart'), source: allPassed };
   if (milestoneNames.includes(saved)) {
     return { milestone: await loadMilestone(saved), source: 'last-check' };
   }
@@ -36,12 +43,12 @@ async function loadMilestone(name: string): Promise<Assignment> {
   return requireByName(`${capstoneName}-${name}`, milestones, 'milestone');
 }
 
-/** `name` is one of `milestoneNames`. */
-export function saveCurrentMilestone(name: string): void {
+/** `name` is one of `milestoneNames`, or undefined if the student has passed them all. */
+export function saveCurrentMilestone(name: string | undefined): void {
   const file = resolveMilestoneFile();
   try {
     makeFolder(dirname(file));
-    writeAtomically(file, `${name}\n`);
+    writeAtomically(file, `${name ?? allPassed}\n`);
   } catch (error) {
     // A project that can't be written to still gets its verdict.
     if (!isSystemError(error)) throw error;

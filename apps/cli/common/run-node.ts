@@ -82,11 +82,13 @@ export async function runCapstone(
   return await openRuns(selectSingleRun(loadOwnRun(own, fresh)), flags);
 }
 
-function describeFreshCluster({ milestone, source }: ChosenMilestone): string {
-  const other = `For other checks, name a milestone, as in \`${formatCommand('run')} ${milestones.at(-1)?.name}\`.`;
+export function describeFreshCluster({ milestone, source }: ChosenMilestone): string {
+  const example = milestones.findLast(({ name }) => name !== milestone.name);
+  const other = `For other checks, name a milestone, as in \`${formatCommand('run')} ${example?.name}\`.`;
   const whyThisMilestone = {
     named: '.',
     'last-check': `, which you were working on when your code was last graded. ${other}`,
+    'all-passed': `, the last milestone, because your code passed them all when it was last graded. ${other}`,
     unchecked: `, the first milestone, because the whole capstone has not been graded here yet. ${other}`,
   }[source];
 

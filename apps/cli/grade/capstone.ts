@@ -83,8 +83,7 @@ export function rememberMilestone(stages: readonly Assignment[], { tests }: Repo
   if (!milestones.every((each) => stages.includes(each))) return;
 
   const next = nextOf(milestones, tests);
-  const name = milestoneNames.at(next ? milestones.indexOf(next) : -1);
-  if (name !== undefined) saveCurrentMilestone(name);
+  saveCurrentMilestone(next && milestoneNames[milestones.indexOf(next)]);
 }
 
 export const listStageTests = ({ name }: Assignment, report: Report): TestResult[] =>

@@ -7,6 +7,7 @@
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { milestoneHints } from '../../../chapters/capstone/teaching/hints.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
@@ -205,7 +206,10 @@ function explainStage(
     return withPrintedSample({ kind: 'solved', problem }, report);
   }
 
-  const failure = buildFailureAnswer(test, { ownNode: { ...ownNode, assignment: next } });
+  const failure = withMilestoneHints(
+    buildFailureAnswer(test, { ownNode: { ...ownNode, assignment: next } }),
+    next,
+  );
   // `isMain` marks the failure that the grader wants the student to look at first.
   const hasFailingRunOrLine = test.isMain || test.line !== undefined;
   if (hasFailingRunOrLine) return failure;
@@ -215,6 +219,20 @@ function explainStage(
     ...failure,
     problem: { ...buildTestProblem(test), background: describeStageTask(next) },
   };
+}
+
+/** Adds the hints of the `hint` command after the failure's own. An extension has none. */
+function withMilestoneHints(failure: WatchAnswerBody, stage: Assignment): WatchAnswerBody {
+  const texts = milestoneHints[stage.name];
+  if (!texts || failure.problem?.isStopped) return failure;
+
+  const general = texts.map((text, position) => ({
+    heading: `General hint ${position + 1} of ${texts.length} for ${stage.title}.`,
+    text,
+    answer: [],
+  }));
+  const hints = [...(failure.hints ?? []), ...general];
+  return { ...failure, hints, milestoneHintCount: general.length };
 }
 
 /** Returns the parts of the line of progress. */

@@ -112,7 +112,8 @@ function layOutHeading(
 function layOutTestList(answer: WatchAnswer, view: WatchViewState, columns: number): string[] {
   const { tests = '', fullVerdict = '', hints = [], commands = [] } = answer;
   // An answer with fewer hints is revealed by its last hint, or at once if it has none.
-  const isRevealed = view.hint >= Math.min(revealingHint, hints.length);
+  const failureHintCount = hints.length - (answer.milestoneHintCount ?? 0);
+  const isRevealed = view.hint >= Math.min(revealingHint, failureHintCount);
   const ending = isRevealed ? fullVerdict : commands.join('\n');
 
   return `${tests}\n${ending}`

@@ -8,6 +8,7 @@ import type { Lineup } from '../../../lib/exercise/attack-progress.ts';
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { clauseToSentence } from '../../../lib/grader/describe/sentences.ts';
 import { buildLineupNode } from '../../../lib/grader/judge/lineup.ts';
+import { linkRequirementToCheck } from '../../../lib/grader/render/trace-findings.ts';
 import { dropFiredRulesIfDifferent } from '../../../lib/grader/render/trace.ts';
 import type { ExerciseView } from '../../../lib/stepper/exercise.ts';
 import { hideExerciseSpoilers, buildUnsolvedView } from '../../../lib/stepper/exercise.ts';
@@ -106,13 +107,14 @@ export function withAttackLineup(
  * A trace has the grader's full verdict, in the `findings` that the stepper shows at certain steps,
  * and in the closing text, `story.teaches`. This replaces them with what `watch` has shown.
  */
-export function withProblemAsFinding({ says, facts }: Problem, trace: Trace, step: number): Trace {
-  const { story, steps } = trace.header;
+export function withProblemAsFinding(problem: Problem, trace: Trace, step: number): Trace {
+  const { says, facts, requirement } = problem;
+  const { story, steps, violation } = trace.header;
   const sentences = facts.map((fact) => clauseToSentence(fact.replace(/\.$/, '')));
   const finding = {
     step: Math.min(step, steps),
     title: 'What the grader found',
-    says: [says, ...sentences].join(' '),
+    says: [says, ...linkRequirementToCheck(requirement, violation), ...sentences].join(' '),
   };
 
   const header = { ...trace.header, findings: [finding] };

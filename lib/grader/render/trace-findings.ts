@@ -2,6 +2,7 @@
 // a walkthrough of the run can explain it. `story` says what is at stake, and each "finding" is a
 // remark by the grader about one step.
 
+import type { Violation } from '../../checks/property.ts';
 import type { TraceHeader } from '../../trace/trace.ts';
 import type { Explanation, NoteKind } from '../describe/explanation.ts';
 import { selectNotes } from '../describe/explanation.ts';
@@ -31,6 +32,20 @@ export function renderFindings(
   };
 }
 
+/**
+ * A verdict names the `requirement` that the mistake violates, but a trace ends with the check that
+ * has caught it. If their names differ, these sentences connect them.
+ */
+export function linkRequirementToCheck(
+  requirement: string | undefined,
+  violation: Violation | undefined,
+): string[] {
+  if (requirement === undefined || !violation) return [];
+  const { property, later } = violation;
+  if (requirement.includes(`"${property}"`)) return [];
+  return [requirement, `The check "${property}" catches this same mistake in step ${later.step}.`];
+}
+
 /** A longer note would bury the others in a paragraph. */
 const maxCharactersOfDetail = 200;
 
@@ -53,6 +68,13 @@ function renderCause(explanation: Explanation) {
 
   // The finding says what the step violates (`mistake`) or which step may be at fault instead
   // (`doubt`), then names the rule, gives the details, and names a second suspect rule.
-  const parts = [textsOf('mistake', 'doubt'), textsOf('rule'), details, textsOf('alternative')];
+  const parts = [
+    textsOf('mistake'),
+    linkRequirementToCheck(explanation.requirement, explanation.ending?.violation),
+    textsOf('doubt'),
+    textsOf('rule'),
+    details,
+    textsOf('alternative'),
+  ];
   return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

@@ -92,7 +92,9 @@ function listRestartPhrases(
   if (disk === 'lost') return [['have', 'forgotten everything that it had stored or promised']];
 
   const changes = listChangePhrases(before, after);
-  const lost = changes.filter(([verb]) => verb === 'delete').map(([, entries]) => entries);
+  const deleted = changes.find(([verb]) => verb === 'delete')?.[1];
+  const added = changes.find(([verb]) => verb === 'append')?.[1];
+  const lost = deleted === undefined ? [] : [deleted];
   if (!disk && before.votedFor && !after.votedFor) {
     const candidate = before.votedFor === after.id ? 'itself' : before.votedFor;
     lost.unshift(`its vote for ${candidate}`);
@@ -101,7 +103,13 @@ function listRestartPhrases(
   const inTerm = after.currentTerm === undefined ? '' : ` in term ${after.currentTerm}`;
   const phrases: VerbPhrase[] = [['come', `back as a ${after.role}${inTerm}`]];
   if (lost.length > 0) phrases.push(['have', `lost ${list(lost)}`]);
-  return [...phrases, ...changes.filter(([verb]) => verb === 'append')];
+  if (added === undefined) return phrases;
+  if (disk === 'forced') return [...phrases, ['append', added]];
+
+  // An ordinary restart appends nothing. A node that has failed to write a deletion gets the old
+  // entries back.
+  const entries = added === deleted ? `another version of ${added}` : added;
+  return [...phrases, ['start', `with ${entries} in its log`]];
 }
 
 /** Returns at most one phrase, such as `['answer', 'Ann “x=1 is done” and “y=2 is done”']`. */

@@ -2,7 +2,8 @@
 // on what it has just done, and the messages on their way to it. A `Scene` is the input of a
 // drawing: the cluster after a step (`moment`), and the `features` that the run is about.
 
-import type { NodeState } from '../../node/contract.ts';
+import type { NodeState, Saved } from '../../node/contract.ts';
+import { logOf } from '../../node/log.ts';
 import { electionTimerFraction } from '../../presentation/moment/moment.ts';
 import type { Tally } from '../../presentation/moment/tallies.ts';
 import { formatShortLabel } from '../../presentation/narrator/messages.ts';
@@ -79,8 +80,25 @@ export function formatDiskContents(
   hasLog: boolean,
 ): string | undefined {
   if (!features.disks || moment.diskFaults[id]?.type === 'destroyed') return undefined;
-  const fields = formatSavedFields(durableStateOf(id, moment) ?? {}, hasLog);
+  const saved = durableStateOf(id, moment) ?? {};
+  const fields = formatSavedFields(saved, hasLog);
+
+  const staleIndex = hasLog ? findStaleIndex(saved, moment.world.states[id]) : undefined;
+  if (staleIndex !== undefined) fields.push(`entry ${staleIndex} differs`);
   return `disk⟨${fields.join(', ') || 'empty'}⟩`;
+}
+
+/** Finds the first index at which the disk and the node's memory hold different entries. */
+function findStaleIndex(saved: Saved, state: Partial<NodeState> = {}): number | undefined {
+  const [onDisk, inMemory] = [logOf(saved), logOf(state)];
+  const first = Math.max(onDisk.lastIncludedIndex, inMemory.lastIncludedIndex) + 1;
+  const last = Math.min(onDisk.lastIndex, inMemory.lastIndex);
+
+  for (let index = first; index <= last; index++) {
+    const [written, held] = [onDisk.entryAt(index), inMemory.entryAt(index)];
+    if (written?.term !== held?.term || written?.command !== held?.command) return index;
+  }
+  return undefined;
 }
 
 /** Returns `1→2` for a number that has changed, and otherwise just `2`. */

@@ -8,6 +8,7 @@ import test from 'tape';
 import { checkCapstoneProgress } from '../../../../apps/cli/grade/capstone.ts';
 import { createCapstoneWatchTarget } from '../../../../apps/cli/watch/capstone.ts';
 import { layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
+import { milestoneHints } from '../../../../chapters/capstone/teaching/hints.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../../lib/grader/score/score.ts';
@@ -121,4 +122,25 @@ test('like watch, `progress` calls a capstone solved despite a slip, but not a m
 
   t.match(withMisspelling, /milestones, but raft\.ts:7 has a type error/);
   t.match(withSlip, /✓ solved/);
+});
+
+test("the milestone's hints follow the failure's, and don't hold back the full verdict", async (t) => {
+  const problem = { says: 'Two leaders.', facts: [], code: [], answer: ['Vote once.'] };
+  const answer = await checkCapstone({
+    changes: { status: 'failed', isMain: true, problem },
+    isChanged: (id) => id === 'capstone-replicate/safety',
+  });
+  const drawList = (hint: number) =>
+    layOutWatchScreen(
+      { ...answer, fullVerdict: 'The full verdict.' },
+      { hint, scroll: 0 },
+      { columns: 80, rows: 200 },
+    ).lines.join('\n');
+
+  t.same(
+    answer.hints.map(({ text }) => text),
+    ['Vote once.', ...milestoneHints['capstone-replicate']],
+  );
+  t.doesNotMatch(drawList(0), /The full verdict/);
+  t.match(drawList(1), /The full verdict/);
 });
