@@ -28,6 +28,6 @@ export const milestoneHints: Readonly<Record<string, Hint>> = {
   'capstone-restart': [
     'Read "State" in Figure 2, and the part of the lesson about the disk. Suppose that your node crashes after any one of its effects. What have others heard from it by then, and what does it still know?',
     "Find each place that changes currentTerm, votedFor, or the log, and add a persist effect before any message or answer that relies on the change. That includes the leader's own copy of an entry, and the entries that a follower deletes. Then make init start from what was saved.",
-    'Write currentTerm and votedFor in one persist, because a vote belongs to its term. For the log, upTo deletes everything after an index, and entries are written from the index in from. Give upTo only on a conflict, with the index before the first conflicting entry. After a crash, any field of saved may be missing. The node starts as a follower, with commitIndex and lastApplied at 0.',
+    'Write currentTerm and votedFor in one persist, because a vote belongs to its term. For the log, upTo deletes everything after an index, and entries are written from the index in from. Give upTo only on a conflict, with the index before the first conflicting entry. After a crash, take currentTerm, votedFor, and log from saved. The node starts as a follower, with commitIndex and lastApplied at 0.',
   ],
 };
