@@ -6,7 +6,7 @@
 // Then its code is running already, and its tests can do no further harm.
 
 import { existsSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { dirname, join, relative, resolve, sep } from 'node:path';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { capstoneTestFile } from '../../../lib/chapter/files.ts';
@@ -33,6 +33,13 @@ export function findOwnCapstoneFolder(): string | undefined {
   const project = findProjectFolder();
   if (project === undefined || !hasStartedCommand(project)) return undefined;
   return join(project, capstoneName);
+}
+
+/** Whether the suite is in the folder of tests in the user's own project. */
+export function isOwnTestFile(file: string): boolean {
+  const project = findProjectFolder();
+  if (project === undefined || !hasStartedCommand(project)) return false;
+  return resolve(file).startsWith(join(project, dirname(capstoneTestFile), sep));
 }
 
 /** Throws UsageError if there are no such tests. `node` is only used to suggest a command. */

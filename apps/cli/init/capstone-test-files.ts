@@ -36,6 +36,10 @@ test('A leader that is cut off commits nothing, and the others go on without it'
   t.notEqual(newLeader, oldLeader, 'the others elect a new leader');
   t.ok(run.stateOf(newLeader).commitIndex > indexBefore, 'the new leader commits');
   t.equal(run.stateOf(oldLeader).commitIndex, indexBefore, 'the old leader commits nothing more');
+
+  // A test may pass for the wrong reason. To step through its run up to any line, fail it there,
+  // and paste the "See this run" command:
+  // t.fail('show me this run');
 });
 `;
 

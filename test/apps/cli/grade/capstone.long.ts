@@ -142,7 +142,7 @@ test('the report is about the first unsafe milestone, and offers a command that 
   t.match(stdout, /│ That breaks "[^]*│ ▶ +\d+ +. +gets [^]*See this run/);
   t.match(stdout, /\n\? Restart: 0 of \d+ points\. Not counted yet/, 'the node has no disk');
 
-  // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.trace.jsonl
+  // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.….trace.jsonl
   // capstone/raft.ts --step 9"
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   const printedRun = runCommand(project, `${command} --print`).stdout;

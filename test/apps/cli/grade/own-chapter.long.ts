@@ -101,7 +101,7 @@ test('a verdict hides the hidden test, offers no harm run, and names a run that 
   t.match(stdout, /Hidden test 1 \(0 of 5\)/);
   t.doesNotMatch(stdout, /applies nothing|run a-witness-stores|estimate/);
 
-  // As in `See this run: npx raft-notebook run graded/runs/21-witness/safety.trace.jsonl --step 1`.
+  // As in `See this run: npx raft-notebook run graded/runs/21-witness/….trace.jsonl … --step 1`.
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
   t.equal(run(course, command).status, 0, command);
   t.end();

@@ -43,6 +43,19 @@ test("from a subfolder, the project's tests run on its capstone, for the current
   t.end();
 });
 
+test('the example shows how to step through a test, with a command that takes the run over', (t) => {
+  const failedOnPurpose = capstoneTestFiles[capstoneTestFile].replace('// t.fail(', 't.fail(');
+  const project = createInstalledProject({ ...work, [capstoneTestFile]: failedOnPurpose });
+
+  const { stdout } = runOwnCommand(project, ['capstone']);
+  const [, command = ''] = /^# See this run: npx raft-notebook (.*)/m.exec(stdout) ?? [];
+  const shown = runCliIn(project, [...command.split(' '), '--print']).stdout;
+
+  t.match(command, /\.trace\.jsonl \S*capstone.raft\.ts\S* --step \d+$/);
+  t.match(shown, /Your code takes the same \d+ steps/);
+  t.end();
+});
+
 test("a submission gets the project's tests, and not those that it contains", (t) => {
   const project = createInstalledProject({ ...work, ...capstoneTestFiles });
 

@@ -1,8 +1,11 @@
 // `writeRunTrace` saves the trace (the record of a run) in which a node failed a test, and draws it
 // as an SVG diagram for the student's result. The diagram must explain the steps that matter.
 
+import { readdirSync, readFileSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
 import { record } from '../../../../apps/api/traces.ts';
+import { maxKeptRunsPerTest } from '../../../../apps/grader/debug/keep-run.ts';
 import { formatNodeArguments } from '../../../../apps/grader/debug/node-arguments.ts';
 import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -28,6 +31,46 @@ longTest('a step that changes nothing is explained only if it is the one to blam
   const blamingRefusal = writeRunTrace(trace, output, refusalStep);
 
   t.deepEqual([explainsRefusal(withoutBlame), explainsRefusal(blamingRefusal)], [false, true]);
+  t.end();
+});
+
+/** Saves a run of the test `safety` in which this node times out. Returns the command's file. */
+function saveTimeout(folder, id, title = 'A timeout') {
+  const { node } = chapterNamed('01-roles');
+  const options = { nodes: [id], chapter: '01-roles', title };
+  const { header, steps } = record(node, options, (run) => run.timeout(id));
+  const trace = { header: { ...header, scenario: 'safety' }, steps };
+
+  const { command } = writeRunTrace(trace, { folder, nodeArguments: 'raft.py' }, 1, '');
+  return join(folder, /safety[.\w]*\.jsonl/.exec(command)[0]);
+}
+
+test('a command that takes a run over has the same events after a later check', (t) => {
+  const folder = createEmptyFolder(t);
+  const read = (file) => readFileSync(file, 'utf8');
+
+  const first = saveTimeout(folder, 'A');
+  const textOfFirst = read(first);
+  const second = saveTimeout(folder, 'B');
+
+  t.equal(read(first), textOfFirst);
+  t.equal(read(join(folder, 'safety.trace.jsonl')), read(second), 'the plain name has the latest');
+  t.equal(saveTimeout(folder, 'A', 'Other words'), first, 'the same events add no file');
+  t.end();
+});
+
+longTest('only the latest runs of a test are kept', (t) => {
+  const folder = createEmptyFolder(t);
+
+  const files = Array.from({ length: maxKeptRunsPerTest + 2 }, (_, second) => {
+    const file = saveTimeout(folder, `N${second}`);
+    utimesSync(file, second, second);
+    return file;
+  });
+
+  const left = readdirSync(folder).map((name) => join(folder, name));
+  const expected = [...files.slice(2), join(folder, 'safety.trace.jsonl')];
+  t.deepEqual(left.toSorted(), expected.toSorted());
   t.end();
 });
 
