@@ -22,8 +22,12 @@ const forgetful = fillInRules(blank, ['grant-vote'], solutionText(voting)).repla
 
 const countTodos = (text: string) => text.split("todo('grant-vote')").length - 1;
 
-const savedText = (page: Page) =>
-  page.evaluate<string>(`localStorage.getItem('exercise:${voting.name}')`);
+/** A new page saves only once it has the turn to write, which may be after the first keys. */
+async function savedText(page: Page) {
+  const read = `localStorage.getItem('exercise:${voting.name}')`;
+  await page.waitForFunction(read);
+  return page.evaluate<string>(read);
+}
 
 visit(
   'typing in a new page replaces the selected todo, without a click',
