@@ -112,11 +112,13 @@ export function replaySavedRun(own: OwnNode, saved: Trace): Trace {
 function replayOnOwnNode({ assignment, exercise: { student } }: OwnNode, recorded: Trace): Replay {
   const { node, byRule } = student;
 
-  // These fields choose among our nodes.
+  // These fields say which of our nodes made the recording, so they would be false of the replay.
   const { variant: _variant, myth: _myth, without: _without, ...header } = recorded.header;
   const chapter = chapterOf(assignment).name;
 
-  // A list of rules works on our state. Of a chapter's other nodes, we ask our names for fields.
+  // An exercise's rules use our state, so a prepared state fits them as it is. Any other node gets
+  // only the fields that it has itself. A capstone gets only the common ones among those, because
+  // its `votes`, for example, may mean something other than ours.
   const sharedFields = assignment.standsIn ? commonFields : undefined;
   const start = header.given && !byRule ? fitStartToNode(header, node, sharedFields) : undefined;
 

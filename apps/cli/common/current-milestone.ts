@@ -1,6 +1,6 @@
 // Says which milestone of the capstone a student is working on, without grading anything. `watch`,
 // `grade`, and `progress` leave its name in a file whenever they have checked the whole capstone.
-// The file only picks a default for `run` and `hint`. It never decides points.
+// The file only picks a default for `run`, `test`, and `hint`. It never decides points.
 
 import { dirname } from 'node:path';
 import { milestoneNames } from '../../../chapters/teaching/feature-names.ts';

@@ -1,5 +1,5 @@
 // Makes an npm tarball of a folder that has exactly the package's files, such as an installed copy.
-// `npm pack` would take twice as long, because it matches each file against each entry of `files`.
+// `npm pack` is slower, because it matches each file against each entry of `files`.
 
 import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
