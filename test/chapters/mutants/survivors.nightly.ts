@@ -6,6 +6,7 @@ import test from 'tape';
 import { fillInExercise } from '../../../apps/generate/exercises/exercises.ts';
 import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
 import { tryInNextChapter } from '../../../apps/grader/next-chapter.ts';
+import { mutateAnswer } from '../../../apps/grader/self-check/mutate.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { nextChapterCheckFor } from '../../../chapters/teaching/exercises/next-chapter.ts';
@@ -22,7 +23,6 @@ import { loadExercise } from '../../bugs/edited.ts';
 import { inThisPart } from '../../tiers.ts';
 import { studentOf } from '../attacks/student-of.ts';
 import { writeExercise } from '../attacks/student.ts';
-import { mutateAnswer } from './mutate.ts';
 import { survivors } from './survivors.ts';
 
 const workers = createInProcessWorkers({ skipsSandbox: true });

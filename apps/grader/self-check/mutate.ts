@@ -93,7 +93,8 @@ const flatten = (node: ts.Node): ts.Node[] => [node, ...node.getChildren().flatM
 /** Names the function or the part of a rule that contains the node, such as `grantVote.when`. */
 function placeOf(node: ts.Node): string {
   const file = node.getSourceFile();
-  const [name = ''] = listDeclaredNames(file.statements.find(({ end }) => end >= node.end)!);
+  const statement = file.statements.find(({ end }) => end >= node.end);
+  const [name = ''] = statement ? listDeclaredNames(statement) : [];
   const part = ts.findAncestor(node, isPartOfRule);
   if (part) return `${name}.${part.name?.getText()}`;
 

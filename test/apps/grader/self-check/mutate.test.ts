@@ -3,7 +3,7 @@
 // alone what the exercise supplies.
 
 import test from 'tape';
-import { mutateAnswer } from './mutate.ts';
+import { mutateAnswer } from '../../../../apps/grader/self-check/mutate.ts';
 
 /** A file in which a student fills in one condition and one action. All the rest is supplied. */
 const ruleWith = (condition: string, action: string) => `
