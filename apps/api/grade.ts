@@ -86,8 +86,8 @@ export const properties = (against: Against): readonly Property[] =>
 
 /** Returns the node of the reference solution. Throws for a handout, which has none. */
 export function solution<Name extends Against>(against: Name): Solution<StateFor<Name>> {
-  const { name, node, own } = assignmentOf(against);
-  if (own?.recorded) throw new Error(`This folder of ${name} is a handout, so it has no solution.`);
+  const { name, node, recorded } = assignmentOf(against);
+  if (recorded) throw new Error(`This folder of ${name} is a handout, so it has no solution.`);
   return node;
 }
 

@@ -17,7 +17,7 @@ import {
 import { parseModuleOutline } from '../../lib/exercise/module-outline.ts';
 import { maxSourceBytes, sourceLimitText } from '../../lib/files/saved-text.ts';
 import { parseChapterNumber, exerciseFile } from '../../lib/chapter/files.ts';
-import { resolveChapterFile } from '../../lib/chapter/own-chapter.ts';
+import { readBlank } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { formatCommand, formatPageCommand } from '../../lib/terminal/format-command.ts';
 import { createSubcommand, requireByName, UsageError } from '../../lib/terminal/flags.ts';
@@ -25,7 +25,7 @@ import { wrapBesideLabel, wrapToColumns } from '../../lib/terminal/text.ts';
 import { formatChapterArgument } from './common/chapter-argument.ts';
 import { chapterArgumentHelp, loadGradedChapter } from './common/choose-chapter.ts';
 import { chooseMilestone } from './common/current-milestone.ts';
-import { resolveInProject } from './common/project.ts';
+import { resolveExercisePath } from './common/project.ts';
 import { capstoneName, findSubject, unknownSubjectError } from './common/target.ts';
 
 const levels = ['1', '2', '3'];
@@ -60,9 +60,7 @@ export async function formatHint(args: readonly string[]): Promise<string> {
   const [rule, ...afterRule] = rest;
   const level = parseLevel(afterRule);
   const chapter = loadGradedChapter(subject);
-  const file = chapter.own
-    ? resolveChapterFile(chapter, exerciseFile(chapter))
-    : resolveInProject(exerciseFile(chapter));
+  const file = resolveExercisePath(chapter);
   return rule === undefined
     ? formatGapList(chapter, file)
     : formatRuleHint(chapter, rule, level, file);
@@ -113,9 +111,9 @@ async function formatMilestoneHint(named: string | undefined, level: string): Pr
  */
 export function formatGapList(chapter: Chapter, file = ''): string {
   const source = readExercise(file);
-  // This is false for a missing file, and for one in which no list of rules is found. An
-  // instructor's chapter derives its list from the base chapter's, so it has none to find.
-  const hasRules = chapter.own ? source !== '' : hasRuleList(source);
+  // This is false for a missing file, and for one in which no list of rules is found, unless
+  // the exercise has none to find, because it derives its list from an earlier chapter's.
+  const hasRules = source !== '' && (hasRuleList(source) || !hasRuleList(readBlank(chapter)));
   const gapRules = listGaps(chapter, hasRules ? source : undefined).map(({ rule }) => rule);
   const todos = findTodoLines(source);
   const number = parseChapterNumber(chapter.name);

@@ -129,7 +129,7 @@ export function readLesson(chapter: Chapter, scenario: Scenario): Trace {
   // In a checkout, the student may have edited our rules, which could change the scenario.
   const edited = listEditedRuleFiles();
   const stored =
-    chapter.own?.recorded?.(scenario) ??
+    chapter.recorded?.(scenario) ??
     (edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined);
   return stored ?? recordScenario(guardIfEdited(chapter), scenario).trace;
 }
@@ -159,7 +159,7 @@ async function buildOpening(
   const reference = guardIfEdited(chapter);
   const traced = await loadTracedCopy(opened, exerciseTextOf(submission, chapter));
   const written = { node: opened.node, rules: opened.node.byRule() };
-  const completed = chapter.own ? withStandIns(chapter.node, written) : written;
+  const completed = chapter.folder ? withStandIns(chapter.node, written) : written;
   // The stepper explains a step with our rules. So a step lists the rules that fired only if our
   // node takes the same step.
   const node = dropFiredRulesIfDifferent(
@@ -272,7 +272,7 @@ async function fillInTodos(chapter: Chapter, submission: Submission): Promise<Fi
   const exercise = submission.exercises.get(chapter);
   const written = exerciseTextOf(submission, chapter);
   const todos = [...findTodoLines(written).keys()];
-  if (exercise?.submitted?.kind !== 'script' || todos.length === 0 || chapter.own) {
+  if (exercise?.submitted?.kind !== 'script' || todos.length === 0 || chapter.folder) {
     return { submission, completed: submission, unwritten: todos };
   }
 

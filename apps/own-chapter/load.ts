@@ -18,8 +18,12 @@ import {
   isOwnChapterFolder,
   isOwnChapterName,
 } from '../../lib/chapter/own-chapter.ts';
+import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { readSavedText } from '../../lib/files/read-text.ts';
+import { requireSource } from '../../lib/files/require-source.ts';
+import { resolvePackageSource } from '../../lib/files/root.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import type * as Generator from '../generate/exercises/own-blank.ts';
 import { readRecordedRun, withStandInRules } from './handout.ts';
 import { blameChapter, DefinitionMistake, mistakeAt } from './mistakes.ts';
 import { runDefinitionFile, runRulesFile } from './modules.ts';
@@ -68,20 +72,29 @@ function readChapter(folder: string): Assignment {
     return found;
   });
 
-  const isHandout = readSavedText(rulesFile).startsWith(handoutMarker);
-  if (!isHandout) {
-    const chapter = extendChapter(base, name, definition, { folder, exports });
-    rehearseScenarios(chapter, folder);
-    return chapter;
+  const rulesText = readSavedText(rulesFile);
+  if (rulesText.startsWith(handoutMarker)) {
+    const node = withStandInRules(definition, base);
+    const readBlank = () => rulesText.slice(handoutMarker.length).trimStart();
+    const recorded = (scenario: Scenario) => readRecordedRun(folder, scenario);
+    const files = { folder, exports, readBlank, recorded };
+    return extendChapter(base, name, { ...definition, node }, files);
   }
 
-  const node = withStandInRules(definition, base);
-  return extendChapter(
-    base,
-    name,
-    { ...definition, node },
-    { folder, exports, recorded: (scenario) => readRecordedRun(folder, scenario) },
-  );
+  let blank: string | undefined;
+  function readBlank(): string {
+    blank ??= generateBlank(chapter);
+    return blank;
+  }
+  const chapter = extendChapter(base, name, definition, { folder, exports, readBlank });
+  rehearseScenarios(chapter, folder);
+  return chapter;
+}
+
+/** The generator loads TypeScript's compiler, for which most commands should not wait. */
+function generateBlank(chapter: Chapter): string {
+  const file = resolvePackageSource('apps/generate/exercises/own-blank.ts');
+  return (requireSource(file) as typeof Generator).buildOwnBlank(chapter).text;
 }
 
 function assertLayout(folder: string, rulesFile: string): void {

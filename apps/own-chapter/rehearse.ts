@@ -22,10 +22,9 @@ export function rehearseScenarios(chapter: Chapter, folder: string): void {
  * It does nothing for a chapter of the book, or for a handout, which has no solution to play.
  */
 export function rehearseChapter(chapter: Chapter): void {
-  const { own, rubric, scenarios, attacks = [] } = chapter;
-  if (!own || own.recorded) return;
+  const { folder, base, recorded, rubric, scenarios, attacks = [] } = chapter;
+  if (folder === undefined || !base || recorded) return;
 
-  const { folder, base } = own;
   const inherited = listChapterProperties(base);
   const ownChecks = listChapterProperties(chapter).filter((each) => !inherited.includes(each));
   for (const [position, scenario] of scenarios.entries()) {

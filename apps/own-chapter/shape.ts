@@ -164,6 +164,7 @@ const ruleNode = expecting(
 const definition = fields(
   { title: text, node: ruleNode, hints: recordOf(hint), scenarios: arrayOf(scenario) },
   {
+    page: text,
     given: arrayOf(text),
     goals: arrayOf(goal),
     attacks: arrayOf(attack),

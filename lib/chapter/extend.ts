@@ -12,10 +12,10 @@ import type { Assignment } from './assignment.ts';
 import type { Attack } from './attack.ts';
 import type { GradedRun } from './graded-run.ts';
 import { findOwnGoal, goalRun } from './graded-run.ts';
-import type { OwnChapterInfo } from './own-chapter.ts';
 import type { Rubric } from './rubric.ts';
 import { rubricOf } from './rubric.ts';
 import type { Chapter, HintsByRule, Scenario } from './scenario.ts';
+import type { ExerciseTask } from './task.ts';
 
 /** A scripted run that shows the idea of your chapter. */
 export interface OwnScenario<State extends NodeState = NodeState> extends Omit<
@@ -44,6 +44,10 @@ export interface ChapterDefinition<State extends NodeState = NodeState> {
   readonly node: RuleNode<State>;
   /** Three hints for each rule that students write, by the rule's name. */
   readonly hints: HintsByRule;
+  /** For a rule whose conditions students must work out, what the exercise says instead. */
+  readonly tasks?: Readonly<Record<string, ExerciseTask>>;
+  /** The Markdown file in the chapter's folder that states the assignment. Students get it. */
+  readonly page?: string;
   /** The names of the new or changed rules that students get as they are. */
   readonly given?: readonly string[];
   /** Scripted runs that show the idea. The grader replays them, too. */
@@ -76,9 +80,9 @@ export function extendChapter(
   base: Assignment,
   name: string,
   definition: ChapterDefinition,
-  own: Omit<OwnChapterInfo, 'base' | 'given'>,
+  files: Pick<Chapter, 'folder' | 'exports' | 'readBlank' | 'recorded'>,
 ): Assignment {
-  const { title, node, hints, attacks = [], given = [] } = definition;
+  const { title, node, hints, tasks, page, attacks = [], given = [] } = definition;
   const scenarios = definition.scenarios.map((scenario): Scenario => ({
     ...scenario,
     script: (run) => scenario.script(toWaitingRun(run)),
@@ -104,7 +108,14 @@ export function extendChapter(
     scenarios,
     hints,
     attacks,
-    own: { ...own, base, given },
+    given,
+    ...(tasks && { tasks }),
+    ...(page !== undefined && { page }),
+    // An attack may be the only test of a rule.
+    attacksBindAnyNode: true,
+    isSecret: true,
+    base,
+    ...files,
   };
   return { ...chapter, scenariosFrom: [chapter, base], schedules: base.schedules ?? [] };
 }

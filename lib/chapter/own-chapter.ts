@@ -1,15 +1,15 @@
 // An own chapter is one that an instructor writes: a folder such as `21-witness/`, outside this
 // package, with a variant of Raft on top of one of the book's chapters (its base). A handout is the
 // students' copy of that folder, which lacks the solution. This file says where such a
-// chapter's files are. apps/own-chapter/load.ts loads it, and sets `Chapter.own`.
+// chapter's files are. apps/own-chapter/load.ts loads it, as a `Chapter` like any other.
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { readSavedText } from '../files/read-text.ts';
 import { packageRoot } from '../files/root.ts';
-import type { Chapter, OwnChapterInfo } from './scenario.ts';
-
-export type { OwnChapterInfo } from './scenario.ts';
+import { quoteForShell } from '../terminal/format-command.ts';
+import { exerciseFile } from './files.ts';
+import type { Chapter } from './scenario.ts';
 
 /** The file that describes an own chapter, in its folder. */
 export const definitionFileName = 'chapter.ts';
@@ -29,21 +29,29 @@ export const isOwnChapterFolder = (path: string): boolean =>
   existsSync(join(path, definitionFileName));
 
 /**
- * Returns the absolute path of a file that files.ts names. For an own chapter, `chapters/NAME/x` is
- * `x` in its folder, and `traces/NAME/x` is `traces/x` there. Any other file is in our package.
+ * Returns the absolute path of a file that files.ts names. If a chapter has a `folder`,
+ * `chapters/NAME/x` is `x` in it, and `traces/NAME/x` is `traces/x`. The rest is in our package.
  */
-export function resolveChapterFile({ name, own }: Chapter, file: string): string {
+export function resolveChapterFile({ name, folder }: Chapter, file: string): string {
   const [top, chapterName, ...rest] = file.split('/');
-  if (!own || chapterName !== name) return join(packageRoot, file);
+  if (folder === undefined || chapterName !== name) return join(packageRoot, file);
 
-  return top === 'traces' ? join(own.folder, 'traces', ...rest) : join(own.folder, ...rest);
+  return top === 'traces' ? join(folder, 'traces', ...rest) : join(folder, ...rest);
 }
 
 export const readChapterFile = (chapter: Chapter, file: string): string =>
   readSavedText(resolveChapterFile(chapter, file));
 
-/** The path of an own chapter's folder, as a command takes it from the current folder. */
-export function formatOwnChapterPath({ folder }: OwnChapterInfo): string {
+/** Returns the exercise as students get it. */
+export const readBlank = (chapter: Chapter): string =>
+  chapter.readBlank?.() ?? readChapterFile(chapter, exerciseFile(chapter));
+
+/** The path of a chapter's folder, as a command takes it from the current folder. */
+export function formatChapterPath(folder: string): string {
   const path = relative('', folder) || '.';
   return path.replace(/^-/, './-');
 }
+
+/** A trace never decides which code runs, so a command that takes one must name the folder, too. */
+export const listChapterFlags = ({ folder }: Pick<Chapter, 'folder'>): string[] =>
+  folder === undefined ? [] : ['--chapter', quoteForShell(formatChapterPath(folder))];

@@ -13,7 +13,6 @@ import type { Prevention } from '../chapter/game/prevention.ts';
 import { findPrevention, describeOutcomeWithRealRules } from '../chapter/game/prevention.ts';
 import { describeRefusalsInTalk } from '../chapter/game/refusals.ts';
 import { refusesForLog } from '../presentation/narrator/refusals.ts';
-import type { Chapter } from '../chapter/scenario.ts';
 import { findWinEvidence } from '../chapter/game/win.ts';
 import type { World } from '../cluster/world.ts';
 import { wrapBesideLabel, applyStyle, wrapToColumns } from '../terminal/text.ts';
@@ -23,6 +22,7 @@ import type { LoadedRun } from './loaded-run.ts';
 import { labelParagraph, labelLines, labelWidth } from './stop-text.ts';
 import { buildLoadedRun } from './loaded-run.ts';
 import type { StepperGame, InteractiveRun, PlayerTurn } from './interactive-run.ts';
+import type { OpenedChapter } from './opened-chapter.ts';
 
 /** A game `shows` the player's own run, its replay with the real rules, or the known solution. */
 export const isWon = ({ played, shows }: StepperGame): boolean =>
@@ -32,7 +32,7 @@ const namesOf = (moves: StepperGame['played']['moves']) => moves.map(({ name }) 
 
 /** Builds the player's run of a challenge, after the given moves. */
 export function buildChallengeRun(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   challenge: Challenge,
   moveNames: string[] = [],
 ): InteractiveRun {
@@ -58,7 +58,7 @@ export function buildChallengeRun(
 }
 
 /** Replays the player's moves against nodes without the flaw. */
-export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): InteractiveRun {
+export function buildRealRulesRun(chapter: OpenedChapter, playerGame: StepperGame): InteractiveRun {
   const { challenge } = playerGame;
   const withRealRules = true;
   const played = playAttempt(chapter, challenge, namesOf(playerGame.played.moves), withRealRules);
@@ -72,7 +72,7 @@ export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): In
 }
 
 /** Plays the known solution. The last step of each move is a turning point, which has a title. */
-export function buildSolutionRun(chapter: Chapter, challenge: Challenge): InteractiveRun {
+export function buildSolutionRun(chapter: OpenedChapter, challenge: Challenge): InteractiveRun {
   const played = playAttempt(chapter, challenge, challenge.solution);
   const descriptions = describeAttemptMoves(played);
   const points = played.moves.map(({ name, ends }, position) => ({
@@ -88,7 +88,7 @@ export function buildSolutionRun(chapter: Chapter, challenge: Challenge): Intera
 }
 
 function loadChallengeTrace(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   trace: Trace,
   points: TurningPoint[] = [],
 ): LoadedRun {
@@ -122,7 +122,7 @@ type Notice = [label: string, text: string];
 
 /** Returns the checklist of goals after a step, and below it a result, or else the flaw. */
 export function goalLines(
-  { edits }: Chapter,
+  { edits }: OpenedChapter,
   game: StepperGame,
   step: number,
   width: number,
@@ -197,12 +197,12 @@ function describeFlaw({ challenge, shows }: StepperGame): Notice {
 }
 
 export const listGameHints = (
-  chapter: Chapter,
+  chapter: OpenedChapter,
   { challenge, played }: StepperGame,
 ): readonly string[] => listChallengeHints(chapter, challenge, namesOf(played.moves));
 
 /** Returns the challenge's description, followed by its first `count` hints. */
-export function hintLines(chapter: Chapter, game: StepperGame, count: number, width: number) {
+export function hintLines(chapter: OpenedChapter, game: StepperGame, count: number, width: number) {
   const hints = listGameHints(chapter, game);
   const shown = hints.slice(0, count);
   return joinLineBlocks(
@@ -218,7 +218,7 @@ export function hintLines(chapter: Chapter, game: StepperGame, count: number, wi
  * with `adviceAfterLast` if there is none.
  */
 export function lessonLines(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   game: StepperGame,
   width: number,
   describeHowToOpen: (next: Challenge) => string,

@@ -4,12 +4,12 @@
 
 import { join } from 'node:path';
 import { parseChapterNumber, exerciseFile } from '../chapter/files.ts';
-import { formatOwnChapterPath } from '../chapter/own-chapter.ts';
-import type { Chapter } from '../chapter/scenario.ts';
+import { formatChapterPath } from '../chapter/own-chapter.ts';
 import { applyStyle, wrapToColumns } from '../terminal/text.ts';
 import { formatCommand, quoteForShell } from '../terminal/format-command.ts';
 import { joinLineBlocks } from '../trace/format-values.ts';
 import type { LoadedRun } from './loaded-run.ts';
+import type { OpenedChapter } from './opened-chapter.ts';
 import { describeUnloadedChapter } from './own-chapter.ts';
 
 /** The book that a chapter was opened from. */
@@ -42,7 +42,7 @@ interface PartFlags {
 
 /** Links the part that `flags` choose to its neighbors. A trace file has no neighbors. */
 export function buildBookExits(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   flags: PartFlags,
   book: Book | undefined,
   openPart: (flags: PartFlags) => Promise<void>,
@@ -83,7 +83,7 @@ function isInLesson({ chapter, trace }: LoadedRun, position: number, runCount: n
  * Says how the reader's code changes the chapter's runs. The warning about edited rules takes
  * several lines, so only the first run (at position 0) has it.
  */
-export function editNoticeLines(chapter: Chapter, width: number, position = 0): string[] {
+export function editNoticeLines(chapter: OpenedChapter, width: number, position = 0): string[] {
   const { edits } = chapter;
   const lines: string[] = [];
   if (chapter.isUnloaded) lines.push(...wrapToColumns(describeUnloadedChapter(chapter), width));
@@ -133,19 +133,19 @@ export function runEndLines(
 }
 
 /** Sends the reader to the chapter's exercise. The command to run is on a line of its own. */
-export function describeExerciseToDo(chapter: Chapter): string {
+export function describeExerciseToDo(chapter: OpenedChapter): string {
   if (chapter.rulesFrom) return 'This chapter adds no rules, so it has no exercise.';
 
-  const { own } = chapter;
+  const { folder, recorded } = chapter;
   const argument = formatChapterArgument(chapter);
-  if (own && !own.recorded) {
+  if (folder && !recorded) {
     return `This command checks your solution, and whether the tests notice a missing rule:\n${formatCommand('grade')} --solution --chapter ${argument}`;
   }
 
-  const file = own ? join(formatOwnChapterPath(own), 'exercise.ts') : exerciseFile(chapter);
+  const file = folder ? join(formatChapterPath(folder), 'exercise.ts') : exerciseFile(chapter);
   return `Now write the rules yourself, in ${file}. This command checks your code each time you save:\n${formatCommand('watch')} ${argument}`;
 }
 
-/** Names a chapter in a command: one of ours by its number, and an own chapter by its path. */
-export const formatChapterArgument = ({ name, own }: Chapter): string =>
-  own ? quoteForShell(formatOwnChapterPath(own)) : String(parseChapterNumber(name));
+/** Names a chapter in a command: by its path if it has a `folder`, and else by its number. */
+export const formatChapterArgument = ({ name, folder }: OpenedChapter): string =>
+  folder ? quoteForShell(formatChapterPath(folder)) : String(parseChapterNumber(name));

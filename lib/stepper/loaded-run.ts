@@ -11,7 +11,6 @@ import { listTurningPoints } from '../presentation/narrator/turning-points.ts';
 import { buildPictureSetting } from '../presentation/picture/recorded.ts';
 import type { Scene, PictureSetting } from '../presentation/picture/scene.ts';
 import type { RuleNode } from '../rules/node.ts';
-import type { Chapter } from '../chapter/scenario.ts';
 import { resolveChapterNode } from '../chapter/scenario.ts';
 import type { ExerciseView } from './exercise.ts';
 import type { PrintCapture } from './replay.ts';
@@ -32,6 +31,7 @@ import {
   countPrologueSteps,
   computeStatesByStep,
 } from '../trace/trace.ts';
+import type { OpenedChapter } from './opened-chapter.ts';
 
 /**
  * A position that the stepper can show: the start, a step, or a question about the next step.
@@ -48,7 +48,7 @@ export type StepperStop = {
 );
 
 export interface LoadedRun {
-  readonly chapter: Chapter;
+  readonly chapter: OpenedChapter;
   /** The trace, tidied up for reading. */
   readonly trace: Trace;
   /** The rules that made the run: those of the chapter, or of a variant. */
@@ -76,7 +76,7 @@ export interface LoadedRun {
 
 /** If `turningPoints` or `timersByStep` are given, they replace those that the trace implies. */
 export function buildLoadedRun(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   recorded: Trace,
   turningPoints?: readonly TurningPoint[],
   timersByStep?: readonly World['due'][],

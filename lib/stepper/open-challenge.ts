@@ -4,7 +4,6 @@
 
 import { findChallengeFlaw } from '../chapter/challenge.ts';
 import { describeOutcomeWithRealRules } from '../chapter/game/prevention.ts';
-import type { Chapter } from '../chapter/scenario.ts';
 import { requireByName, findNearestName, UsageError } from '../terminal/flags.ts';
 import { wrapToColumns } from '../terminal/text.ts';
 import {
@@ -29,6 +28,7 @@ import type {
   InteractiveRuns,
   PlayerTurn,
 } from './interactive-run.ts';
+import type { OpenedChapter } from './opened-chapter.ts';
 
 /**
  * Opens a challenge after the comma-separated `moves`. The name `true` means the chapter's first
@@ -36,7 +36,7 @@ import type {
  * Throws a UsageError if the name or a move is wrong.
  */
 export function openChallenge(
-  chapter: Chapter,
+  chapter: OpenedChapter,
   name: string | true,
   moves = '',
 ): { runs: InteractiveRuns; session: StepperSession } {
@@ -185,7 +185,7 @@ function nextMoveParagraphs(game: StepperGame, turn: PlayerTurn): string[][] {
 }
 
 /** Returns the lesson, and what the same moves do to nodes without the flaw. */
-function winParagraphs(chapter: Chapter, game: StepperGame): string[][] {
+function winParagraphs(chapter: OpenedChapter, game: StepperGame): string[][] {
   const exploitedFlaw = isWon(game) && findChallengeFlaw(game.challenge);
   const realGame = exploitedFlaw ? buildRealRulesRun(chapter, game).game : undefined;
   return [

@@ -4,11 +4,11 @@
 
 import { nodeFromRules } from '../rules/node.ts';
 import { rubricOf } from '../chapter/rubric.ts';
-import type { Chapter } from '../chapter/scenario.ts';
 import type { LoadedRun } from './loaded-run.ts';
+import type { OpenedChapter } from './opened-chapter.ts';
 
 /** Stands in for an own chapter of which we know only the name, from a trace's header. */
-export const buildUnloadedChapter = (name: string): Chapter => ({
+export const buildUnloadedChapter = (name: string): OpenedChapter => ({
   name,
   title: name.slice('21-'.length),
   adds: '',
@@ -21,13 +21,13 @@ export const buildUnloadedChapter = (name: string): Chapter => ({
   isUnloaded: true,
 });
 
-export const describeUnloadedChapter = ({ name }: Chapter): string =>
+export const describeUnloadedChapter = ({ name }: OpenedChapter): string =>
   `To see the rules behind each step, add \`--chapter\` with the path of the folder ${name}.`;
 
 /** Says why no rules can explain or continue this run. Undefined if we have its rules. */
 export function describeMissingRules({ chapter, exercise }: LoadedRun): string | undefined {
   if (chapter.isUnloaded) return describeUnloadedChapter(chapter);
-  if (!chapter.own?.recorded || exercise?.student) return undefined;
+  if (!chapter.recorded || exercise?.student) return undefined;
 
   return 'A handout has no solution that could explain or continue this run. To step through the scenarios with your own rules, use `--exercise`.';
 }

@@ -2,11 +2,11 @@
 // A trace is a recorded run, which can be opened or replayed later.
 
 import { existsSync } from 'node:fs';
+import { listChapterFlags } from '../chapter/own-chapter.ts';
 import { formatCommand } from '../terminal/format-command.ts';
 import { writeTrace } from '../trace/files.ts';
 import { addChallengeStory } from './open-challenge.ts';
 import type { InteractiveRun } from './interactive-run.ts';
-import { formatChapterArgument } from './guide.ts';
 import { describeMissingRules } from './own-chapter.ts';
 
 /** Writes a new file in the current folder, and returns the message to show to the reader. */
@@ -19,8 +19,9 @@ export function saveRun(run: InteractiveRun): string {
 
     // A student's run is for viewing. Any other run can be replayed against the reader's node.
     const { chapter, exercise } = run.loaded;
-    const chapterFlag = chapter.own && `--chapter ${formatChapterArgument(chapter)}`;
-    const args = [file, exercise?.student?.args, chapterFlag].filter(Boolean).join(' ');
+    const args = [file, exercise?.student?.args, ...listChapterFlags(chapter)]
+      .filter(Boolean)
+      .join(' ');
     if (exercise?.student || describeMissingRules(run.loaded) !== undefined) {
       return `Saved. Open it: ${formatCommand('run')} ${args}`;
     }

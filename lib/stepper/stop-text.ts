@@ -70,7 +70,7 @@ export function runHeading(run: LoadedRun): string {
   }
 
   // A handout's recorded runs name no rules either, but they are the instructor's.
-  return isWithoutRules(run) && !run.chapter.own ? 'Your node' : chapterHeading(run.chapter);
+  return isWithoutRules(run) && !run.chapter.recorded ? 'Your node' : chapterHeading(run.chapter);
 }
 
 export function stepPrefaceLines({ preface }: LoadedRun, stop: StepperStop, width: number) {

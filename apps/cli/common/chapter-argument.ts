@@ -14,5 +14,5 @@ export function formatOwnChapterArgument(folder: string): string {
   return isInProject ? `${parseChapterNumber(name)}` : quoteForShell(path);
 }
 
-export const formatChapterArgument = ({ name, own }: Chapter): string =>
-  own ? formatOwnChapterArgument(own.folder) : `${parseChapterNumber(name)}`;
+export const formatChapterArgument = ({ name, folder }: Chapter): string =>
+  folder === undefined ? `${parseChapterNumber(name)}` : formatOwnChapterArgument(folder);

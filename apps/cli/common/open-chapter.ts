@@ -2,21 +2,19 @@
 // the reference solution, or the student's exercise if a flag asks for that. `raft-notebook run`
 // and each chapter's run.ts share these flags.
 
-import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
 import type { Command } from 'commander';
 import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
 import { openWithLogs, withLogsFlag } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
-import { parseChapterNumber, exerciseFile } from '../../../lib/chapter/files.ts';
-import { resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Book } from '../../../lib/stepper/guide.ts';
 import { openStepper } from '../../../lib/stepper/open.ts';
+import type { OpenedChapter } from '../../../lib/stepper/opened-chapter.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import type { ProgramFlags } from '../../grader/submission/programs.ts';
 import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
 import { loadChapterByName, chapterNames, requireChapterExercise } from './chapter-names.ts';
-import { findProjectFolder, hasTodosInProject, requireProjectPath } from './project.ts';
+import { findProjectFolder, hasTodosInProject, requireExercisePath } from './project.ts';
 
 /** The flags that say how to start a node in another language. */
 export interface NodeFlags extends ProgramFlags {
@@ -65,7 +63,6 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   const { own, exec } = flags;
   // `--own` by itself acts like `--exercise` without a file. `--exec` runs in the current folder.
   const exercise = flags.exercise ?? (exec === undefined ? own : '.');
-  if (chapter.own) refuseBookOnlyFlags(chapter, flags);
   if (!exercise) {
     refuseBuildWithoutExec(flags);
     return openWithLogs(markSpoilers(chapter), flags, linkToNextChapter(chapter));
@@ -75,7 +72,7 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   requireChapterExercise(chapter);
 
   const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');
-  const defaultPath = () => (exec === undefined ? requireExerciseFile(chapter) : '.');
+  const defaultPath = () => (exec === undefined ? requireExercisePath(chapter) : '.');
   const path = exercise === true ? defaultPath() : exercise;
 
   // The opening makes the stepper show the student's node instead of the reference solution.
@@ -105,26 +102,9 @@ export const buildOpenOptions = ({ exec, build, allowUnsandboxed }: NodeFlags) =
 });
 
 /** A chapter's node includes the earlier chapters' rules, so it answers their exercises, too. */
-export function markSpoilers(chapter: Chapter): Chapter {
+export function markSpoilers(chapter: Chapter): OpenedChapter {
   const names = chapterNames.slice(0, chapterNames.findIndex((name) => name === chapter.name) + 1);
   return hasTodosInProject(names) ? { ...chapter, answersTodos: true } : chapter;
-}
-
-function refuseBookOnlyFlags({ name }: Chapter, flags: ChapterFlags): void {
-  const flag = (['own', 'challenge', 'logs'] as const).find((each) => flags[each] !== undefined);
-  if (flag) {
-    throw new UsageError(
-      `\`--${flag}\` works only with the book's chapters, and not with ${name}.`,
-    );
-  }
-}
-
-function requireExerciseFile(chapter: Chapter): string {
-  if (!chapter.own) return requireProjectPath(exerciseFile(chapter));
-
-  const file = relative('', resolveChapterFile(chapter, exerciseFile(chapter)));
-  if (existsSync(file)) return file;
-  throw new UsageError(`The file ${file} does not exist. Name a file, as in \`--exercise FILE\`.`);
 }
 
 /** Lets the user go on to the next chapter, if there is one, from within the stepper. */

@@ -4,11 +4,17 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
+import { formatChapterPath, resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { isRunByNpmScript, formatCommand } from '../../../lib/terminal/format-command.ts';
+import {
+  isRunByNpmScript,
+  formatCommand,
+  quoteForShell,
+} from '../../../lib/terminal/format-command.ts';
 
 /**
  * Resolves a default path in the project, or in the current folder if there is no project. The
@@ -24,6 +30,28 @@ export function requireProjectPath(path: string): string {
 
   throw new UsageError(
     `There are no exercises in this folder. Change to the folder with your exercises, or pass their path if the command takes one. If you have no exercises yet, create them with:\n  ${formatCommand('init')} my-raft`,
+  );
+}
+
+/** Where the student works on a chapter's exercise. The file may not exist. */
+export const resolveExercisePath = (chapter: Chapter): string =>
+  chapter.folder === undefined
+    ? resolveInProject(exerciseFile(chapter))
+    : relative('', resolveChapterFile(chapter, exerciseFile(chapter)));
+
+/** Like `resolveExercisePath`, but throws UsageError if there is no project or handout. */
+export function requireExercisePath(chapter: Chapter): string {
+  if (chapter.folder === undefined) return requireProjectPath(exerciseFile(chapter));
+  if (chapter.recorded) return resolveExercisePath(chapter);
+
+  const folder = quoteForShell(formatChapterPath(chapter.folder));
+  throw new UsageError(
+    [
+      `The folder ${folder} has the chapter's solution, but no exercise. To check the chapter:`,
+      `  ${formatCommand('grade')} --solution --chapter ${folder}`,
+      'To work on it as a student would, make the handout, and work there:',
+      `  ${formatCommand('init')} handout --chapter ${folder}`,
+    ].join('\n'),
   );
 }
 

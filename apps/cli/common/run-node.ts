@@ -19,6 +19,7 @@ import {
   refuseScenarioFlag,
   selectSingleRun,
 } from '../../../lib/stepper/open.ts';
+import type { OpenedChapter } from '../../../lib/stepper/opened-chapter.ts';
 import type { OwnNode } from '../../../lib/stepper/own-node.ts';
 import {
   loadOwnRun,
@@ -125,7 +126,7 @@ function formatLessons(): string {
 /** `chapter` is the one that the trace is shown as. Only `path` and the flags choose the code. */
 export async function runTraceOnNode(
   file: string,
-  chapter: Chapter,
+  chapter: OpenedChapter,
   path: string,
   flags: Flags,
 ): Promise<void> {

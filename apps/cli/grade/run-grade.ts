@@ -117,7 +117,7 @@ async function gradeChoice(
   workers: Workers,
 ): Promise<GradingOutcome> {
   if (choice.warning) console.error(choice.warning);
-  for (const assignment of choice.asked.chapters) assertOwnChapterFits(assignment, flags);
+  for (const assignment of choice.asked.chapters) assertChapterFitsFlags(assignment, flags);
   if (flags.solution) return gradeSolution(choice, flags, workers);
 
   if (choice.path !== undefined && !choice.isLocalCapstone) rejectOverlookedCourse(flags);
@@ -130,10 +130,9 @@ async function gradeChoice(
   return grade({ path, commands }, { ...choice, asked }, flags, workers);
 }
 
-function assertOwnChapterFits({ name, own }: Assignment, { format, all, solution }: Flags): void {
-  if (!own) return;
-
-  if (format === 'classroom50') {
+function assertChapterFitsFlags(chapter: Assignment, { format, all, solution }: Flags): void {
+  const { name, folder = '', isSecret, recorded } = chapter;
+  if (isSecret && format === 'classroom50') {
     throw new UsageError(
       `Classroom 50 publishes a course's files, so students could read the solution of ${name}. Nothing was graded. Download the submissions, and grade them with \`--all\` on your own computer.`,
     );
@@ -141,9 +140,9 @@ function assertOwnChapterFits({ name, own }: Assignment, { format, all, solution
 
   // The other formats go to a platform, which would record an estimate as the grade.
   const needsSolution = all === true || solution === true || isPlatformFormat(format);
-  if (own.recorded && needsSolution) {
+  if (recorded && needsSolution) {
     throw new UsageError(
-      `The folder ${formatSubmissionPath(own.folder)} is a handout, which lacks the solution, and can only estimate points. Nothing was graded. Pass the instructor's folder of ${name} as \`--chapter\`.`,
+      `The folder ${formatSubmissionPath(folder)} is a handout, which lacks the solution, and can only estimate points. Nothing was graded. Pass the instructor's folder of ${name} as \`--chapter\`.`,
     );
   }
 }
@@ -255,7 +254,7 @@ async function gradeOneSubmission(
   try {
     if (asked.sandboxesCommands) {
       assertIsNotCourse(path, flags.course);
-      for (const { own } of asked.chapters) assertIsNotCourse(path, own?.folder);
+      for (const { folder } of asked.chapters) assertIsNotCourse(path, folder);
     }
 
     submission = await openSubmission({ ...target, ownFile }, choice, flags, scratchFolder);
@@ -331,8 +330,8 @@ function describeNode(
   // `--exec` needs the program's folder.
   const node = flags.exec === undefined ? (program ?? path) : path;
   const [assignment, ...others] = submission.chapters;
-  // `run` takes only one instructor's chapter, and would apply it to every trace.
-  if (others.length > 0 && submission.chapters.some(({ own }) => own)) return forDebugger;
+  // `run` takes only one `--chapter`, and would apply it to every trace.
+  if (others.length > 0 && submission.chapters.some(({ folder }) => folder)) return forDebugger;
   return { ...forDebugger, nodeArguments: formatNodeArguments(node, flags, assignment) };
 }
 

@@ -4,8 +4,7 @@
 
 import { existsSync } from 'node:fs';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
-import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { isOwnChapterName } from '../../../lib/chapter/own-chapter.ts';
+import { isOwnChapterName, listChapterFlags } from '../../../lib/chapter/own-chapter.ts';
 import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
@@ -15,14 +14,13 @@ import { formatYamlCause, formatYamlBlock } from '../../../lib/grader/report/tap
 import type { RaftNode } from '../../../lib/node/contract.ts';
 import { partName } from '../../../lib/rules/node.ts';
 import { mayBeStudentRun } from '../../../lib/stepper/exercise.ts';
-import { formatChapterArgument } from '../../../lib/stepper/guide.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { describeReplayMismatch } from '../../../lib/trace/mismatch.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { chapterIn } from '../../../chapters/myths/myths.ts';
-import { resolveInProject } from '../common/project.ts';
+import { resolveExercisePath } from '../common/project.ts';
 
 /** A node that replays a trace, and its name in the output. */
 export interface Replayer {
@@ -81,7 +79,7 @@ function describeRules({ chapter, myth, variant, without }: Trace['header']): st
 /** Prints TAP, and returns whether the node repeats the run. */
 export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultReplayer): boolean {
   const { file, trace, chapter, defaultReplayer } = stored;
-  if (chapter.own?.recorded && replayer.node === chapter.node) {
+  if (chapter.recorded && replayer.node === chapter.node) {
     throw new UsageError(
       `A handout has no solution that could replay ${file}. Name your exercise after the trace.`,
     );
@@ -138,18 +136,15 @@ function suggestPlayingOn(stored: StoredRun, { nodeArguments }: Replayer): strin
 function suggestOtherNode(stored: StoredRun): string {
   const { trace, chapter } = stored;
   const command = `${formatCommand('test')} ${formatTraceArguments(stored)}`;
-  const exercise = resolveInProject(exerciseFile(chapter));
-  const isBegun =
-    !chapter.own &&
-    existsSync(exercise) &&
-    !isBlankExercise(chapter, readSavedTextOrEmpty(exercise));
+  const exercise = resolveExercisePath(chapter);
+  const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readSavedTextOrEmpty(exercise));
   return isBegun && mayBeStudentRun(chapter, trace.header)
     ? `If your exercise recorded this run, replay it with your exercise: ${command} ${quoteForShell(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }
 
 const formatTraceArguments = ({ file, chapter }: StoredRun): string =>
-  quoteForShell(file) + (chapter.own ? ` --chapter ${formatChapterArgument(chapter)}` : '');
+  [quoteForShell(file), ...listChapterFlags(chapter)].join(' ');
 
 /** Escapes `#` and `\`. In the name of a test, `# TODO` would turn a failure into a pass. */
 function escapeTestName(name: string): string {

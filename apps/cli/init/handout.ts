@@ -30,7 +30,7 @@ const checkSeed = 1;
 export function initHandout(folder: string, chapterFolder: string, from = packageRoot): void {
   requireSeparateEmptyFolder(folder, chapterFolder);
   const chapter = loadOwnChapter(chapterFolder);
-  if (chapter.own?.recorded) {
+  if (chapter.recorded) {
     throw new UsageError(
       `The chapter in ${chapterFolder} is already a handout. Give \`--chapter\` the folder that has your solution.`,
     );

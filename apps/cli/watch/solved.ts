@@ -44,7 +44,7 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
     .map(({ name }) => `• ${name}`);
 
   let headline = `Chapter ${parseChapterNumber(chapter.name)} is solved.`;
-  if (!next && !chapter.own) headline += ' That was the last exercise.';
+  if (!next && !chapter.isSecret) headline += ' That was the last exercise.';
   if (bullets.length > 0) headline += ` ${survivedHeading}`;
 
   // If a row for each attack would push the next chapter off the screen, the attacks share rows.
@@ -65,8 +65,8 @@ function listAdvice({ chapter, next, report }: SolvedExercise): string[] {
   const notes = report.tests.flatMap((test) => test.notes ?? []);
   const advice = notes.map((note) => `Note (no points lost): ${note}`);
 
-  // An instructor's chapter has no challenge, planted bug, or next chapter.
-  if (chapter.own) {
+  // The student's next step is to hand the exercise in.
+  if (chapter.isSecret) {
     return [...advice, 'Your instructor may also grade your node with tests that are not here.'];
   }
 

@@ -5,8 +5,7 @@
 
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { chapterRulesFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
-import { handoutMarker, readChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { listImports, printImports } from '../../../lib/exercise/merge-sources.ts';
 import { isExported, listDeclaredNames } from '../../../lib/exercise/typescript-ast.ts';
@@ -27,17 +26,9 @@ export interface OwnBlank {
 }
 
 /**
- * Returns the text of the blank. Throws UsageError, with the place, if the solution can't be
- * blanked safely. The handout's exercise.ts has this text, and a comment on the API after it.
+ * Throws UsageError, with the place, if the solution can't be blanked safely. The handout's
+ * exercise.ts has the blank's text, and a comment on the API after it.
  */
-export function generateOwnBlank(chapter: Chapter): string {
-  if (!ownInfoOf(chapter).recorded) return buildOwnBlank(chapter).text;
-
-  // In a handout, the blank is stored in place of the solution, after the marker.
-  const stored = readChapterFile(chapter, chapterRulesFile(chapter.name));
-  return stored.slice(handoutMarker.length).trimStart();
-}
-
 export function buildOwnBlank(chapter: Chapter): OwnBlank {
   const { file, node, assigned, given } = readOwnSolution(chapter);
   const blanks = new Map<ts.Statement, BlankRule>(

@@ -15,7 +15,7 @@ const topicOf = (name: string) => name.slice('21-'.length);
  * or just its topic with a graded chapter is taken for a typo, which must not pass unnoticed.
  */
 export function mayNameOwnChapter(name: string, graded: readonly Assignment[]): boolean {
-  const gradedNames = graded.filter(({ own }) => own).map((each) => each.name);
+  const gradedNames = graded.map((each) => each.name).filter(isOwnChapterName);
   if (gradedNames.includes(name)) return true;
 
   const isTypoOf = (other: string) =>
@@ -24,11 +24,11 @@ export function mayNameOwnChapter(name: string, graded: readonly Assignment[]): 
 }
 
 /** Throws if the course has tests for an own chapter that is loaded from somewhere else. */
-export function assertSuiteIsInChapter(suite: string, { name, own }: Assignment): void {
-  if (!own || !existsSync(suite)) return;
-  if (realpathSync(join(suite, '..')) === realpathSync(own.folder)) return;
+export function assertSuiteIsInChapter(suite: string, { name, folder }: Assignment): void {
+  if (folder === undefined || !existsSync(suite)) return;
+  if (realpathSync(join(suite, '..')) === realpathSync(folder)) return;
 
   throw new UsageError(
-    `The test suite ${suite} would not run, because \`--chapter\` names another folder for ${name}. Move the suite to ${own.folder}, or pass the folder that has it.`,
+    `The test suite ${suite} would not run, because \`--chapter\` names another folder for ${name}. Move the suite to ${folder}, or pass the folder that has it.`,
   );
 }

@@ -1,7 +1,6 @@
 // Decides how many points each test is worth. A manifest maps each assignment to its tests' points.
-// It comes from a course's points.json, or from ours in chapters/. An assignment that is not one
-// of our chapters, such as a list of features or an instructor's own chapter, gets default points
-// if the manifest does not list it.
+// It comes from a course's points.json, or from ours in chapters/. An assignment that it does not
+// list, such as a list of features or an instructor's own chapter, gets default points.
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
@@ -23,15 +22,11 @@ export const readPointsManifest = (path: string, shownAs = path): PointsManifest
 export const readDefaultPoints = (): PointsManifest =>
   readPointsManifest(join(packageRoot, pointsFile), pointsFile);
 
-/**
- * Each test is worth 5 points, except safety, which is worth as much as all others together. Our
- * chapters' attacks are left out here, because `addAttackPoints` gives them a share of that.
- */
+/** Each test is worth 5 points, except safety, which is worth as much as all others together. */
 export function computeDefaultPoints(
-  assignment: Assignment,
+  builtIn: readonly GradedTest[],
   courseTests: readonly string[] = [],
 ): Map<string, number> {
-  const builtIn = assignment.own ? listGradedTests(assignment) : listRubricTests(assignment);
   // A course's test may have the name of an attack's test, which it then replaces.
   const names = [...new Set([...builtIn.map(({ name }) => name), ...courseTests])];
   return new Map(
@@ -50,13 +45,7 @@ export function resolveAssignmentPoints(
 ): PointsManifest {
   const points = new Map(written.chapters);
   for (const assignment of assignments) {
-    // A list of features or a milestone borrows a chapter, named in `standsIn`. A chapter does not.
-    const isOurChapter = assignment.standsIn === undefined && assignment.own === undefined;
-    let listed = points.get(assignment.name);
-    if (!listed && !isOurChapter) listed = computeDefaultPoints(assignment);
-    // Our chapters get no default here. `loadCourse` reports one that is not listed.
-    if (!listed) continue;
-
+    const listed = points.get(assignment.name) ?? computeDefaultPoints(listGradedTests(assignment));
     const withRubric = addUnlistedTests(listed, listRubricTests(assignment));
     const withAttacks = addAttackPoints(assignment, withRubric);
     points.set(assignment.name, addUnlistedTests(withAttacks, listGradedTests(assignment)));
@@ -77,8 +66,9 @@ function addUnlistedTests(listed: ReadonlyMap<string, number>, tests: readonly G
 /** Returns the text of chapters/points.json with all tests. Existing points are kept. */
 export function generatePointsFiles(): Map<string, string> {
   const written = readDefaultPoints();
+  // The attacks are left out here, because `addAttackPoints` gives them a share of these points.
   const defaults = chapters.map(
-    (chapter) => [chapter.name, computeDefaultPoints(chapter)] as const,
+    (chapter) => [chapter.name, computeDefaultPoints(listRubricTests(chapter))] as const,
   );
   const all = resolveAssignmentPoints(chapters, {
     ...written,

@@ -1,7 +1,7 @@
 // Names a student's node in a `run` command that we print.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { formatOwnChapterPath } from '../../../lib/chapter/own-chapter.ts';
+import { listChapterFlags } from '../../../lib/chapter/own-chapter.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import type { ProgramFlags } from '../submission/programs.ts';
 
@@ -13,13 +13,11 @@ export const formatPathArgument = (path: string): string =>
 export function formatNodeArguments(
   path: string,
   flags: ProgramFlags & { readonly allowUnsandboxed?: boolean | undefined },
-  { own }: Partial<Assignment> = {},
+  chapter: Partial<Assignment> = {},
 ): string {
   const words = [formatPathArgument(path || '.')];
   if (flags.build !== undefined) words.push('--build', quoteForShell(flags.build));
   if (flags.exec !== undefined) words.push('--exec', quoteForShell(flags.exec));
   if (flags.allowUnsandboxed) words.push('--allow-unsandboxed');
-  // A trace never decides which code runs, so an instructor's chapter has to be named, too.
-  if (own) words.push('--chapter', quoteForShell(formatOwnChapterPath(own)));
-  return words.join(' ');
+  return [...words, ...listChapterFlags(chapter)].join(' ');
 }

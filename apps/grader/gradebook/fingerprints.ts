@@ -40,13 +40,13 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
   const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
   const pointsByChapter = resolveAssignmentPoints(assignments, course.points).chapters;
   const chapterSettings = await Promise.all(
-    assignments.map(async ({ name, own }) => [
+    assignments.map(async ({ name, folder }) => [
       name,
       [...(pointsByChapter.get(name) ?? [])],
       course.hidden.filter((id) => id.startsWith(`${name}/`)),
       await hashWithImports(course.suites.get(name)),
       // The version stands for our chapters. An own chapter's chapter.ts imports its solution.
-      ...(own ? [await hashWithImports(join(own.folder, 'chapter.ts'))] : []),
+      ...(folder ? [await hashWithImports(join(folder, 'chapter.ts'))] : []),
     ]),
   );
   const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };

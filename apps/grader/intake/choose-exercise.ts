@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
-import { chapterRulesFile, exerciseFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
-import { isOwnChapterName, readChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import { chapterRulesFile, runImportSpecifier } from '../../../lib/chapter/files.ts';
+import { isOwnChapterName, readChapterFile, readBlank } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines, listGaps } from '../../../lib/exercise/gaps.ts';
 import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
@@ -38,7 +38,7 @@ export async function chooseExerciseFile(
   files: readonly LocatedFile[],
   isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
-  const blank = await readBlank(chapter);
+  const blank = readBlank(chapter);
   const assigned: AssignedFile = {
     folder: `chapters/${chapter.name}`,
     stems: ['exercise', chapter.name],
@@ -134,20 +134,6 @@ const looksLikeExercise = (text: string) =>
   ) ||
   ['replacing', 'inserting'].some((name) => parseModuleOutline(text).imports.has(name));
 
-const ownBlanks = new WeakMap<Chapter, string>();
-
-/** Returns the exercise as students get it. */
-async function readBlank(chapter: Chapter): Promise<string> {
-  if (!chapter.own) return readPackageFile(exerciseFile(chapter));
-  // A handout's exercise.ts is the student's work, but its file of rules is a second blank.
-  if (chapter.own.recorded) return readChapterFile(chapter, chapterRulesFile(chapter.name));
-
-  const { generateOwnBlank } = await import('../../generate/exercises/own-blank.ts');
-  const blank = ownBlanks.get(chapter) ?? generateOwnBlank(chapter);
-  ownBlanks.set(chapter, blank);
-  return blank;
-}
-
 function isUntouchedExercise(chapter: Chapter, text: string, blank: string): boolean {
   const code = normalizeCode(text);
   if (code === '') return true;
@@ -167,7 +153,7 @@ function isOurChapterFile(chapter: Chapter, { found, text }: CandidateFile): boo
   const folder = found.enclosingFolders.at(-1);
   const isInChapterFolder = folder?.name === chapter.name;
 
-  if (chapter.own) {
+  if (chapter.folder) {
     if (!isInChapterFolder) return false;
     if (found.file.name === 'chapter.ts') return true;
     // In a handout, the file with the solution's name is a second blank.

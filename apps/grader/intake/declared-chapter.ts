@@ -2,7 +2,7 @@
 // source. An exercise declares its Raft node and its rules under the same names as our solution of
 // its chapter does, and those names give the chapter away.
 
-import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
+import { exportsOf } from '../../../chapters/teaching/exercises/solutions.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { parseModuleOutline } from '../../../lib/exercise/module-outline.ts';
 
@@ -15,7 +15,7 @@ export interface DeclaredNames {
 export function listDeclaredNames(chapter: Chapter, text: string): DeclaredNames {
   const declaredNames = parseModuleOutline(text).declared.map(({ name }) => name);
   const listNamesOf = (values: readonly unknown[]) =>
-    Object.entries(chapter.own?.exports ?? solutions[chapter.name] ?? {})
+    Object.entries(exportsOf(chapter))
       .filter(([name, value]) => values.includes(value) && declaredNames.includes(name))
       .map(([name]) => name);
 

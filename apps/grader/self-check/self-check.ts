@@ -3,6 +3,7 @@
 // todos) must load and earn nothing. Each function throws a UsageError that lists what is wrong.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import { readBlank } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
@@ -18,12 +19,12 @@ const formatList = (lines: readonly string[]) => lines.map((line) => `  ${line}`
 
 /** Does nothing for a chapter of the book, which our own tests check. */
 export function assertChapterIsSound(chapter: Assignment, seed: number): void {
-  if (!chapter.own) return;
+  if (!chapter.base) return;
 
   const progress = new ProgressLine();
   progress.show(`Checking the chapter ${chapter.name}…`);
   try {
-    assertTestsFitSolution(chapter, chapter.own.base, seed);
+    assertTestsFitSolution(chapter, chapter.base, seed);
   } finally {
     progress.clear();
   }
@@ -57,11 +58,9 @@ export async function assertBlankEarnsNothing(
   chapter: Assignment,
   grading: Pick<GradingOptions, 'course' | 'workers' | 'seed'>,
 ): Promise<void> {
-  if (!chapter.own) return;
+  if (!chapter.base) return;
 
-  // This loads TypeScript's compiler, for which no other grading should wait.
-  const { generateOwnBlank } = await import('../../generate/exercises/own-blank.ts');
-  const submitted = buildSubmittedFromText(chapter, generateOwnBlank(chapter));
+  const submitted = buildSubmittedFromText(chapter, readBlank(chapter));
   const exercises = new Map([[chapter, { submitted, notes: [] }]]);
   const { tests } = await gradeSubmission(
     { title: 'the blank', chapters: [chapter], exercises },

@@ -17,7 +17,7 @@ const withoutPreVoteFile = 'chapters/teaching/without-pre-vote.ts';
 
 /** Hands in, for each assignment, the node on which a course's tests are tried. */
 export const buildReferenceSubmission = (assignments: readonly Assignment[]): Submission => ({
-  title: assignments.some(({ own }) => own) ? 'the solution' : 'our solution',
+  title: assignments.some(({ isSecret }) => isSecret) ? 'the solution' : 'our solution',
   chapters: assignments,
   exercises: new Map(assignments.map((assignment) => [assignment, programFor(assignment)])),
 });
@@ -25,7 +25,7 @@ export const buildReferenceSubmission = (assignments: readonly Assignment[]): Su
 function programFor(assignment: Assignment): FoundProgram {
   const chapter = chapterOf(assignment);
   const file = chapterRulesFile(chapter.name);
-  if (chapter.own) return handInOwnSolution(chapter, file);
+  if (chapter.folder) return handInOwnSolution(chapter, file);
 
   const text = [
     `import { ${exportNameOf(chapter)} as node } from 'raft-notebook/${file}';`,

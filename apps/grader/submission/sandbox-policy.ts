@@ -49,7 +49,7 @@ export function buildSandbox(policy: SandboxPolicy): Sandbox {
   const { privatePaths = [], chapters = [], hasClassmates = false } = policy;
   // The folder around /usr/app is /usr, without which no program starts.
   const systemPaths = listSystemPaths();
-  const chapterFolders = chapters.flatMap(({ own }) => own?.folder ?? []);
+  const chapterFolders = chapters.flatMap(({ folder }) => folder ?? []);
   const paths = [...privatePaths, ...chapterFolders].map((path) => resolve(path));
   return { hiddenPaths: paths.filter((path) => !systemPaths.includes(path)), hasClassmates };
 }
@@ -59,7 +59,7 @@ export function isGradersFolder(
   folder: string,
   { gradersFolders = [], chapters = [] }: SandboxPolicy,
 ): boolean {
-  const chapterFolders = chapters.flatMap(({ own }) => own?.folder ?? []);
+  const chapterFolders = chapters.flatMap(({ folder }) => folder ?? []);
   return [...gradersFolders, ...chapterFolders].map(toRealPath).includes(toRealPath(folder));
 }
 

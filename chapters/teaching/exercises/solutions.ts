@@ -1,6 +1,7 @@
 // The reference solution of each chapter's exercise: everything that the chapter's file of rules
 // exports, by the chapter's name. The exercises are generated from these modules.
 
+import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import * as chapter1 from '../../01-roles/roles.ts';
 import * as chapter2 from '../../02-terms/terms.ts';
 import * as chapter3 from '../../03-voting/voting.ts';
@@ -30,3 +31,7 @@ export const solutions: Readonly<Record<string, Readonly<Record<string, unknown>
   '12-paxos': chapter12,
   '13-database': chapter13,
 };
+
+/** What a chapter's file of rules exports. */
+export const exportsOf = (chapter: Chapter): Readonly<Record<string, unknown>> =>
+  chapter.exports ?? solutions[chapter.name] ?? {};

@@ -35,11 +35,11 @@ const harmRunsByRequiredRule: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Whether the check has a harm run that the students of this assignment can follow. */
-export function hasHarmRun({ node, own }: Assignment, { stake, property }: Check): boolean {
+export function hasHarmRun({ node, base }: Assignment, { stake, property }: Check): boolean {
   if (stake !== 'unsafe') return false;
 
   // We have no run for a check that an instructor has written.
-  if (own && !own.base.rubric.checks.some((check) => check.property === property)) return false;
+  if (base && !base.rubric.checks.some((check) => check.property === property)) return false;
 
   const runName = harmRunNameOf(property);
   const requiredRules = Object.entries(harmRunsByRequiredRule)

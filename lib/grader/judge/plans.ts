@@ -143,7 +143,7 @@ function planScenario(chapter: Chapter, scenario: Scenario): Plan {
   // A scenario with a `start` begins in a given state, into which the nodes restart from disk.
   const preparation = start ? timeOutAllNodes(publicNodeOf(chapter), scenario) : [];
   // A handout lacks the solution, but has its recorded runs.
-  const storedActs = chapter.own?.recorded?.(scenario).steps.map(({ act }) => act);
+  const storedActs = chapter.recorded?.(scenario).steps.map(({ act }) => act);
   const acts = [...preparation, ...(storedActs ?? recordScenario(chapter, scenario).run.acts)];
   return planReplay(name, { nodes, acts, ...(start && { start }) });
 }

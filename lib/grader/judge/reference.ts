@@ -11,21 +11,21 @@ import { list } from '../../trace/format-values.ts';
  * False in a handout. There, `chapter.node` has the names of the solution's rules, but the assigned
  * ones act as in the base chapter, so a difference from that node is no sign of a mistake.
  */
-export const hasSolution = ({ own }: Chapter): boolean => own?.recorded === undefined;
+export const hasSolution = ({ recorded }: Chapter): boolean => recorded === undefined;
 
 /**
  * The node to use wherever its behavior affects the points for the goals, `paper`, or `safety`. For
  * an instructor's own chapter, that is the base chapter's node, which the handout has, too.
  */
-export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.own?.base ?? chapter).node;
+export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.base ?? chapter).node;
 
 /** Says what a handout runs in place of the `unwritten` rules. Undefined outside a handout. */
 export function describeStandIns(
   chapter: Chapter,
   unwritten: readonly string[],
 ): string | undefined {
-  if (!chapter.own || hasSolution(chapter) || unwritten.length === 0) return undefined;
+  if (!chapter.base || hasSolution(chapter) || unwritten.length === 0) return undefined;
 
-  const baseNumber = parseChapterNumber(chapter.own.base.name);
+  const baseNumber = parseChapterNumber(chapter.base.name);
   return `In place of the todos in ${list(unwritten)}, your node acts as in chapter ${baseNumber}.`;
 }

@@ -165,7 +165,7 @@ export function markEstimate(
   assignments: readonly Assignment[],
   tests: readonly TestResult[],
 ): Pick<Report, 'isEstimate'> {
-  const usesHandout = assignments.some(({ own }) => own?.recorded);
+  const usesHandout = assignments.some(({ recorded }) => recorded);
   return usesHandout && !tests.every(isPassed) ? { isEstimate: true } : {};
 }
 

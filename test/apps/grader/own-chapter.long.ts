@@ -9,9 +9,9 @@ import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { loadSubmittedNode } from '../../../apps/grader/submission/load.ts';
 import { buildSandbox } from '../../../apps/grader/submission/sandbox-policy.ts';
 import { openSubmissionAtPath } from '../../../apps/grader/submission/submissions.ts';
-import { generateOwnBlank } from '../../../apps/generate/exercises/own-blank.ts';
 import { loadOwnChapter } from '../../../apps/own-chapter/load.ts';
 import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
+import { readBlank } from '../../../lib/chapter/own-chapter.ts';
 import { withShortGradings } from '../cli/short-gradings.ts';
 import { createFolderWith } from './handed-in.ts';
 import { witnessFiles, witnessSolution } from './witness.ts';
@@ -95,7 +95,7 @@ test("the type check finds a student's error, and none in the solution", async (
   const check = async (text: string) => {
     const { folder, chapter } = createCourse({ 'ada.ts': text });
     const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
-    const job = { chapter: chapter.name, chapterFolder: chapter.own?.folder, submitted, seed: 1 };
+    const job = { chapter: chapter.name, chapterFolder: chapter.folder, submitted, seed: 1 };
     const settings = { runs: undefined, suite: undefined, waived: [], skipsSandbox: false };
     const result = await runGradingJob({ kind: 'types', ...job, ...settings });
     return 'mistakes' in result ? result.mistakes.length : result;
@@ -107,7 +107,7 @@ test("the type check finds a student's error, and none in the solution", async (
 
 test('the debugger loads an unfinished exercise, and can step it', async (t) => {
   const { folder, chapter } = createCourse();
-  const path = join(createFolderWith({ 'ada.ts': generateOwnBlank(chapter) }), 'ada.ts');
+  const path = join(createFolderWith({ 'ada.ts': readBlank(chapter) }), 'ada.ts');
 
   const place = 'chapters/21-witness/exercise';
   const { node } = await loadForDebugger(path, place, join(folder, '21-witness'));
@@ -146,7 +146,7 @@ test("an exception in the chapter's check, goal, or attack gives no grade", asyn
       'ada.ts': exercise,
     });
     const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
-    const job = { chapter: chapter.name, chapterFolder: chapter.own?.folder, submitted, seed: 1 };
+    const job = { chapter: chapter.name, chapterFolder: chapter.folder, submitted, seed: 1 };
     const settings = { runs: undefined, suite: undefined, waived: [], skipsSandbox: true };
 
     const result = await withShortGradings(() =>

@@ -124,7 +124,7 @@ test("the solution's `Log` is the class that this process runs", (t) => {
     'witness.ts',
   );
 
-  t.equal(chapter.own.exports.Log, Log);
+  t.equal(chapter.exports.Log, Log);
   t.end();
 });
 

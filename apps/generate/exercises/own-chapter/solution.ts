@@ -7,7 +7,6 @@
 import { basename, join, relative } from 'node:path';
 import ts from 'typescript';
 import { chapterRulesFile } from '../../../../lib/chapter/files.ts';
-import type { OwnChapterInfo } from '../../../../lib/chapter/own-chapter.ts';
 import { readChapterFile } from '../../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { listGaps, toRuleIdentifier } from '../../../../lib/exercise/gaps.ts';
@@ -42,10 +41,10 @@ export interface OwnSolution {
   readonly given: readonly ts.Statement[];
 }
 
-/** Returns what only an own chapter has. */
-export function ownInfoOf({ name, own }: Chapter): OwnChapterInfo {
-  if (!own) throw new Error(`${name} is one of the book's chapters`);
-  return own;
+/** Returns the facts that the loader of a folder states. */
+export function ownInfoOf({ name, folder, base, exports = {}, given = [] }: Chapter) {
+  if (folder === undefined || !base) throw new Error(`${name} was not loaded from a folder`);
+  return { folder, base, exports, given };
 }
 
 /** Parses a file in the chapter's folder. `file` is a path such as `chapters/NAME/chapter.ts`. */

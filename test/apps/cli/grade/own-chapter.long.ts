@@ -4,13 +4,13 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { generateOwnBlank } from '../../../../apps/generate/exercises/own-blank.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { readBlank } from '../../../../lib/chapter/own-chapter.ts';
 import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';
 import { witnessFiles, witnessFolder, witnessSolution } from '../../grader/witness.ts';
 import { runCliIn } from '../short-gradings.ts';
 
-const blank = generateOwnBlank(loadOwnChapter(witnessFolder));
+const blank = readBlank(loadOwnChapter(witnessFolder));
 
 /** This witness keeps its commands. */
 const storingWitness = witnessSolution.replace("me.id === 'W'", 'false');

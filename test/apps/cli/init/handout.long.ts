@@ -13,9 +13,9 @@ import {
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import test from 'tape';
-import { generateOwnBlank } from '../../../../apps/generate/exercises/own-blank.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { readBlank } from '../../../../lib/chapter/own-chapter.ts';
 import { typeCheck } from '../../../../lib/type-check/type-check.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import {
@@ -105,9 +105,9 @@ test("a handout's exercise has correct types, lists the new field and message, a
   t.match(exercise, /^\/\/ {3}\{ type: 'Ping', round \}$/m);
   t.match(runCliIn(handout, ['hint', '22']).stdout, /note-ping/);
 
-  const blank = generateOwnBlank(chapter);
+  const blank = readBlank(chapter);
   t.ok(exercise.startsWith(blank));
-  t.equal(generateOwnBlank(loadOwnChapter(join(handout, 'chapters/22-pings'))), blank);
+  t.equal(readBlank(loadOwnChapter(join(handout, 'chapters/22-pings'))), blank);
 
   const again = runCliIn(course, ['init', 'other', '--chapter', 'handout/chapters/22-pings']);
   t.match(again.stderr, /already a handout/);

@@ -1,15 +1,16 @@
 // The blank of an instructor's own chapter has what students need, and nothing of the answer.
 
 import test from 'tape';
-import { buildOwnBlank, generateOwnBlank } from '../../../../apps/generate/exercises/own-blank.ts';
+import { buildOwnBlank } from '../../../../apps/generate/exercises/own-blank.ts';
 import { readPublicDefinition } from '../../../../apps/generate/exercises/own-chapter/definition.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { readBlank } from '../../../../lib/chapter/own-chapter.ts';
 import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { definition, solution, writeMarkedChapter } from './marked-chapter.ts';
 
 const blankOf = (t, text = solution) =>
-  generateOwnBlank(loadOwnChapter(writeMarkedChapter(t, { 'pings.ts': text })));
+  readBlank(loadOwnChapter(writeMarkedChapter(t, { 'pings.ts': text })));
 
 test('the blank has no comment of the solution, and no code that only assigned rules use', (t) => {
   const blank = blankOf(t);
