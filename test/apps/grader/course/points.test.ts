@@ -67,9 +67,9 @@ test('the points that a course lists stay as written, and unlisted tests are wor
   t.end();
 });
 
-test('without an entry, features get the default points, but a chapter gets none', (t) => {
+test('without an entry, features and chapters get the default points', (t) => {
   t.deepEqual(resolvePoints(features, otherEntry), { ...otherEntry, [features.name]: defaults });
-  t.deepEqual(resolvePoints(chapter, otherEntry), { other: { goal: 1 } });
+  t.deepEqual(resolvePoints(chapter, otherEntry), { ...otherEntry, [chapter.name]: defaults });
   t.end();
 });
 
