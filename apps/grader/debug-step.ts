@@ -44,10 +44,7 @@ async function runRequest(
   const { node, stops } = await loadForDebugger(program, place, chapterFolder);
   const callNode = inside({ node });
 
-  // If the node is built from rules, its methods are our code, and `stops` lists the student's
-  // functions that each method calls. For a handwritten node, stop in the method itself.
-  const method = step ? 'step' : 'init';
-  setBreakpoints(stops[method].length > 0 ? stops[method] : [Reflect.get(node, method)]);
+  setBreakpoints(step ? stops.step : stops.init);
 
   // As in the sandbox, the node gets each argument as a line of JSON.
   const args = step ? [step.state, step.event] : [init];

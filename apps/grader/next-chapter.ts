@@ -43,14 +43,7 @@ export function buildNextChapterSubmission(
 ): SubmittedProgram | undefined {
   const { chapter, next } = check;
   const { name, text } = requireSubmissionFile(studentProgram, studentProgram.place);
-  // `text` is the code that runs, and `written` is what the student wrote. Here they are the same.
-  const exercise = {
-    chapter: chapter.name,
-    name,
-    text,
-    written: text,
-    files: studentProgram.files,
-  };
+  const exercise = { chapter: chapter.name, name, text, files: studentProgram.files };
 
   // `check.text` stands in for the next exercise, and only imports our solution.
   const reference = buildSubmittedFromText(next, check.text);

@@ -9,12 +9,12 @@ import { Sandbox } from '../../lib/grader/sandbox/sandbox.ts';
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 import { bundleWithSourceMap } from '../../lib/grader/sandbox/bundle.ts';
-import { withStandIns } from '../../lib/grader/judge/isolated-rule.ts';
+import { withStandIns } from '../../lib/grader/judge/stand-ins.ts';
 import { describeStandIns } from '../../lib/grader/judge/reference.ts';
 import { dropFiredRulesIfDifferent } from '../../lib/grader/render/trace.ts';
-import { findTodoLines } from '../../lib/exercise/gaps.ts';
+import { listUnwrittenRules } from '../../lib/exercise/unfinished.ts';
 import { describeAuthorship } from '../../lib/exercise/authorship.ts';
-import { linkSubmittedSource, withExerciseText } from '../../lib/student-code/submitted.ts';
+import { linkSubmittedSource } from '../../lib/student-code/submitted.ts';
 import type { StepperOptions } from '../../lib/stepper/open.ts';
 import type { OwnNode } from '../../lib/stepper/own-node.ts';
 import { replayLesson } from '../../lib/stepper/own-node.ts';
@@ -29,12 +29,12 @@ import {
   readStoredTrace,
 } from '../../lib/stepper/edits/rerun.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import { list } from '../../lib/trace/format-values.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
 import { buildOnEarlierExercises } from './submission/build-on-own-exercises.ts';
 import type { OpenedNode, OpenNodeOptions } from './submission/open-node.ts';
 import { openNode, startNode } from './submission/open-node.ts';
 import type { Submission } from './submission/types.ts';
-import { exerciseTextOf } from './submission/submissions.ts';
 
 type StudentView = OwnNode['exercise'];
 
@@ -55,7 +55,6 @@ export async function loadOpeningFromFile(
   { own = false, ...options }: ExerciseOptions = {},
 ): Promise<Opening & { readonly opened: OpenedNode }> {
   let notes: readonly string[] = [];
-  let filled: FilledExercise | undefined;
 
   const adapt = async (found: Submission) => {
     const isScript = found.exercises.get(chapter)?.submitted?.kind === 'script';
@@ -63,16 +62,16 @@ export async function loadOpeningFromFile(
       throw new UsageError(`\`--own\` needs an exercise in TypeScript, which ${path} is not.`);
     }
 
-    const built = own ? await buildOnEarlierExercises(found, chapter, path) : undefined;
-    if (built) notes = describeAuthorship(built.authorship);
-    filled = await fillInTodos(chapter, built?.submission ?? found);
-    return filled.completed;
+    if (!own) return found;
+
+    const built = await buildOnEarlierExercises(found, chapter, path);
+    notes = describeAuthorship(built.authorship);
+    return built.submission;
   };
   const opened = await openNode({ ...options, path, assignment: chapter, adapt });
 
   try {
-    const exercise = filled ?? (await fillInTodos(chapter, opened.submission));
-    return { ...(await buildOpening(chapter, opened, exercise, notes)), opened };
+    return { ...(await buildOpening(chapter, opened, notes)), opened };
   } catch (error) {
     await opened.close();
     throw error;
@@ -84,8 +83,7 @@ export async function buildSubmissionOpening(
   chapter: Chapter,
   submission: Submission,
 ): Promise<Opening> {
-  const filled = await fillInTodos(chapter, submission);
-  return buildOpening(chapter, await startNode(filled.completed, chapter), filled, []);
+  return buildOpening(chapter, await startNode(submission, chapter), []);
 }
 
 /** Prepares a node that shares nothing with ours but the contract, such as a capstone. */
@@ -107,16 +105,15 @@ export async function loadWholeNodeView(opened: OpenedNode): Promise<StudentView
 }
 
 /** A script's traced copy is slower, but its errors have line numbers. */
-async function loadTracedCopy(opened: OpenedNode, text?: string): Promise<RaftNode | undefined> {
+async function loadTracedCopy(opened: OpenedNode): Promise<RaftNode | undefined> {
   if (opened.kind !== 'script') return undefined;
 
-  const { program, map } = await bundleWithSourceMap(opened.submitted, text);
+  const { program, map } = await bundleWithSourceMap(opened.submitted);
   return Sandbox.loadTraced(program, map).catch(() => undefined);
 }
 
 /** Whether the node works on the chapter's state, so that its steps can be compared with ours. */
-function followsChapter(chapter: Chapter, { kind, node }: OpenedNode): boolean {
-  if (kind !== 'script') return false;
+function followsChapter(chapter: Chapter, { node }: OpenedNode): boolean {
   if (node.byRule()) return true;
 
   const state: unknown = withErrorLocations(node, undefined).init('A', ['B', 'C']);
@@ -147,25 +144,24 @@ function guardIfEdited(chapter: Chapter): Chapter {
 async function buildOpening(
   chapter: Chapter,
   opened: OpenedNode,
-  { submission, unwritten }: FilledExercise,
   notes: readonly string[],
 ): Promise<Opening> {
-  if (!followsChapter(chapter, opened)) {
+  if (opened.kind !== 'script' || !followsChapter(chapter, opened)) {
     const exercise = await loadWholeNodeView(opened);
     const own = { assignment: chapter, exercise };
     return { exercise, record: (scenario) => replayLesson(own, readLesson(chapter, scenario)) };
   }
 
   const reference = guardIfEdited(chapter);
-  const traced = await loadTracedCopy(opened, exerciseTextOf(submission, chapter));
-  const written = { node: opened.node, rules: opened.node.byRule() };
-  const completed = chapter.folder ? withStandIns(chapter.node, written) : written;
+  const texts = [...opened.submitted.files.values()].map(({ text }) => text);
+  const unwritten = [...new Set(texts.flatMap(listUnwrittenRules))];
+  const complete = (node: RaftNode) =>
+    withStandIns(chapter.node, { node, rules: opened.node.byRule() });
+
+  const completed = complete(withErrorLocations(opened.node, await loadTracedCopy(opened)));
   // The stepper explains a step with our rules. So a step lists the rules that fired only if our
   // node takes the same step.
-  const node = dropFiredRulesIfDifferent(
-    withErrorLocations(completed.node, traced),
-    reference.node,
-  );
+  const node = dropFiredRulesIfDifferent(completed.node, reference.node);
 
   const play = (scenario: Scenario): RerunResult => {
     const {
@@ -181,6 +177,7 @@ async function buildOpening(
     return rerunLesson(chapter, lesson, node, { expected });
   };
 
+  const standInNote = describeStandIns(chapter, unwritten) ?? describeOurStandIns(unwritten);
   const reruns = new Map<Scenario, RerunResult>();
   const playOnce = (scenario: Scenario) => {
     const played = reruns.get(scenario) ?? play(scenario);
@@ -190,24 +187,26 @@ async function buildOpening(
   const recordWithStudentNode = (scenario: Scenario): Trace => {
     const { header, steps } = playOnce(scenario).trace;
     const title = `${header.title}, with your node`;
-    const sentences = [...notes, describeStandIns(chapter, unwritten), header.about];
+    const sentences = [...notes, standInNote, header.about];
     return { header: { ...header, title, about: sentences.filter(Boolean).join(' ') }, steps };
   };
   const describeChanges = () => describeChangedRuns(chapter.scenarios.map(playOnce));
 
-  const submitted = submission.exercises.get(chapter)?.submitted;
-  const module = submitted?.kind === 'script' ? linkSubmittedSource(submitted) : undefined;
+  const module = linkSubmittedSource(opened.submitted);
   const printout = new Printout();
-  const { printsIn, printsInInit } = rememberPrints(
-    await opened.openPrinting(printout.print),
-    printout,
-  );
+  const printing = complete(await opened.openPrinting(printout.print));
+  const { printsIn, printsInInit } = rememberPrints(printing.node, printout);
   const student = { node, byRule: completed.rules, printsIn, printsInInit };
   return {
     record: recordWithStudentNode,
     describeChanges,
     exercise: { module, hidden: unwritten, student },
   };
+}
+
+function describeOurStandIns(unwritten: readonly string[]): string | undefined {
+  if (unwritten.length === 0) return undefined;
+  return `A rule that reaches a todo is replaced by ours, as a whole: ${list(unwritten)}.`;
 }
 
 /**
@@ -257,28 +256,4 @@ function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftN
         (says) => new Error(says),
       ),
   };
-}
-
-interface FilledExercise {
-  /** The work as the student wrote it. */
-  readonly submission: Submission;
-  /** The same work, with our rules in place of the `unwritten` ones. */
-  readonly completed: Submission;
-  readonly unwritten: readonly string[];
-}
-
-/** In an instructor's own chapter, the todos stay in the program. */
-async function fillInTodos(chapter: Chapter, submission: Submission): Promise<FilledExercise> {
-  const exercise = submission.exercises.get(chapter);
-  const written = exerciseTextOf(submission, chapter);
-  const todos = [...findTodoLines(written).keys()];
-  if (exercise?.submitted?.kind !== 'script' || todos.length === 0 || chapter.folder) {
-    return { submission, completed: submission, unwritten: todos };
-  }
-
-  const { fillInExercise } = await import('../generate/exercises/exercises.ts');
-  const { text, unwritten } = fillInExercise(chapter, written);
-  const submitted = withExerciseText(exercise.submitted, text);
-  const exercises = new Map(submission.exercises).set(chapter, { ...exercise, submitted });
-  return { submission, completed: { ...submission, exercises }, unwritten };
 }

@@ -3,7 +3,7 @@
 // and never one that a submission or a trace names or lies in.
 //
 // modules.ts runs the two files. shape.ts, names.ts, and rehearse.ts look for mistakes in them, and
-// mistakes.ts says where those are. handout.ts stands in for the solution in the students' copy.
+// mistakes.ts says where those are. handout.ts reads the recorded runs in the students' copy.
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative, resolve } from 'node:path';
@@ -22,9 +22,10 @@ import type { Chapter, Scenario } from '../../lib/chapter/scenario.ts';
 import { readSavedText } from '../../lib/files/read-text.ts';
 import { requireSource } from '../../lib/files/require-source.ts';
 import { resolvePackageSource } from '../../lib/files/root.ts';
+import { withRulesFrom } from '../../lib/rules/node.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 import type * as Generator from '../generate/exercises/own-blank.ts';
-import { readRecordedRun, withStandInRules } from './handout.ts';
+import { readRecordedRun } from './handout.ts';
 import { blameChapter, DefinitionMistake, mistakeAt } from './mistakes.ts';
 import { runDefinitionFile, runRulesFile } from './modules.ts';
 import { assertNames } from './names.ts';
@@ -74,7 +75,8 @@ function readChapter(folder: string): Assignment {
 
   const rulesText = readSavedText(rulesFile);
   if (rulesText.startsWith(handoutMarker)) {
-    const node = withStandInRules(definition, base);
+    // A handout has no solution, so each assigned rule acts as it did in the base.
+    const node = withRulesFrom(definition.node, base.node, Object.keys(definition.hints));
     const readBlank = () => rulesText.slice(handoutMarker.length).trimStart();
     const recorded = (scenario: Scenario) => readRecordedRun(folder, scenario);
     const files = { folder, exports, readBlank, recorded };

@@ -7,7 +7,6 @@ import type { Chapter } from '../chapter/scenario.ts';
 import { list } from '../trace/format-values.ts';
 import type { StudentSource } from './earlier-exercises.ts';
 import { findStudentRule } from './earlier-exercises.ts';
-import { findTodoLines } from './gaps.ts';
 import type { EarlierExerciseSource } from './imports.ts';
 import { parseModuleOutline } from './module-outline.ts';
 import type { ResolvedDefinition, SourceModule } from './rule-source.ts';
@@ -20,6 +19,7 @@ import {
 } from './rule-source.ts';
 import type { SyntaxTreeNode } from './lezer-tree.ts';
 import { listVariableReferences, parseSyntaxTree } from './lezer-tree.ts';
+import { listUnwrittenRules } from './unfinished.ts';
 
 export interface Authorship {
   /** How many rules have a condition or an action from the student's files. */
@@ -41,7 +41,7 @@ interface Borrowed {
  *
  * - `unwritten`: the student has no exercise for the chapter.
  * - `unfit`: the node can't be built on the student's exercise.
- * - `unfinished`: the named rules and helpers still have a todo.
+ * - `unfinished`: the named rules and helpers have a todo, or use code that has one.
  * - `unexported`: later chapters need declarations that the student's exercise doesn't export.
  */
 type StandIn = { readonly chapter: string } & (
@@ -119,10 +119,10 @@ function findReferenceUses(source: SourceModule): ResolvedDefinition[] {
  */
 function listBorrowed(
   { name: chapter, finished = [] }: EarlierChapter,
-  { name: file, written }: EarlierExerciseSource,
+  { name: file, text }: EarlierExerciseSource,
   referenceUses: readonly ResolvedDefinition[],
 ): Borrowed[] {
-  const exercise = createIsolatedModule({ file, text: written });
+  const exercise = createIsolatedModule({ file, text });
   const isGiven = (rule: string) =>
     finished.some(({ name }) => name === rule) && !findPartialRule(rule, exercise);
 
@@ -138,19 +138,19 @@ function listBorrowed(
 
 /** Gives the reasons why our code replaces parts of an exercise that the node is built on. */
 function listPartialStandIns(
-  { chapter, written }: EarlierExerciseSource,
+  { chapter, text }: EarlierExerciseSource,
   borrowed: readonly Borrowed[],
 ): StandIn[] {
-  const rulesWithTodos = [...findTodoLines(written).keys()];
-  const otherBorrowed = borrowed.filter(({ name }) => !rulesWithTodos.includes(name));
+  const unwrittenRules = listUnwrittenRules(text);
+  const otherBorrowed = borrowed.filter(({ name }) => !unwrittenRules.includes(name));
 
   // Any other declaration is borrowed for one of two reasons. If the exercise has todos and does
   // export the name, the declaration has a todo, or shares a statement with one. Otherwise, the
   // export is missing.
   const isUnfinished = ({ exported }: Borrowed) =>
-    rulesWithTodos.length > 0 && parseModuleOutline(written).exports.has(exported);
+    unwrittenRules.length > 0 && parseModuleOutline(text).exports.has(exported);
   const unfinishedHelpers = otherBorrowed.filter(isUnfinished).map(({ name }) => name);
-  const unfinished = [...rulesWithTodos, ...unfinishedHelpers];
+  const unfinished = [...unwrittenRules, ...unfinishedHelpers];
   const unexported = otherBorrowed.filter((each) => !isUnfinished(each));
 
   const standIns: StandIn[] = [];
@@ -193,7 +193,9 @@ export function describeAuthorship(authorship: Authorship): string[] {
 function describeStandIn(standIn: StandIn): string[] {
   const chapter = `chapter ${parseChapterNumber(standIn.chapter)}`;
   if (standIn.why === 'unfinished') {
-    return [`Our code fills in the todos in ${chapter}: ${list(standIn.names)}.`];
+    return [
+      `Our code is used for what still reaches a todo in ${chapter}: ${list(standIn.names)}.`,
+    ];
   }
   if (standIn.why !== 'unexported') return [];
   const names = list(standIn.borrowed.map(({ name }) => name));

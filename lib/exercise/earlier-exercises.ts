@@ -6,17 +6,12 @@
 import { chapterRulesFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleInfo } from '../rules/rule.ts';
-import { listGaps, listRulesWithHints, countTodos, findTodoLines } from './gaps.ts';
+import { listGaps, listRulesWithHints, findTodoLines } from './gaps.ts';
 import type { EarlierExerciseSource, NamedSourceFile } from './imports.ts';
 import { findEarlierExerciseFile, resolveImportPath } from './imports.ts';
 import type { Excerpt, SourceModule, RuleSource } from './rule-source.ts';
-import {
-  createIsolatedModule,
-  listTopLevelDeclarations,
-  hasTodo,
-  findRuleInModule,
-  usesRules,
-} from './rule-source.ts';
+import { hasTodo, findRuleInModule, usesRules } from './rule-source.ts';
+import { findUnfinished } from './unfinished.ts';
 
 /** Lists a rule, the rule that it refines or replaces, and so on back to the first version. */
 const listVersions = (rule: RuleInfo | undefined): RuleInfo[] =>
@@ -68,20 +63,14 @@ type FindFile = (modulePath: string) => NamedSourceFile | undefined;
 /** Returns the module path that an import refers to, if any. */
 type ResolveImport = (path: string, importer: string) => string | undefined;
 
-/**
- * Takes the text that the student has `written`, and blanks out the declarations that have a todo.
- * All other lines keep their numbers.
- */
-function eraseUnfinished({ name, written }: EarlierExerciseSource): string {
-  const lines = written.split('\n');
-  const declarations = listTopLevelDeclarations(
-    createIsolatedModule({ file: name, text: written }),
-  );
-  for (const declaration of declarations.filter(hasTodo)) {
-    const start = declaration.line - 1;
-    lines.fill('', start, start + declaration.lines.length);
+/** Blanks out the unfinished rules and helpers. All other lines keep their numbers. */
+function eraseUnfinished(exercise: EarlierExerciseSource): EarlierExerciseSource {
+  let { text } = exercise;
+  for (const { statement } of findUnfinished(text).parts) {
+    const blank = statement.text.replace(/\S/g, ' ');
+    text = text.slice(0, statement.start) + blank + text.slice(statement.end);
   }
-  return lines.join('\n');
+  return { ...exercise, text };
 }
 
 /** Returns a function that finds the module at a path. Imports resolve as they do at run time. */
@@ -91,23 +80,24 @@ function createModuleFinder(
   resolve: ResolveImport,
 ) {
   const cache = new Map<string, SourceModule>();
+  const erased = exercises.map(eraseUnfinished);
 
   return function findModule(modulePath: string): SourceModule | undefined {
     if (cache.has(modulePath)) return cache.get(modulePath);
-    const file = findEarlierExerciseFile(modulePath, exercises) ?? findFile(modulePath);
+    const file = findEarlierExerciseFile(modulePath, erased) ?? findFile(modulePath);
     if (!file) return undefined;
 
     const findImportedModule = (path: string) => {
       const resolved = resolve(path, modulePath);
       return resolved === undefined ? undefined : findModule(resolved);
     };
-    // In an exercise, the declarations with a todo are erased. Their names are then looked up in
-    // `fallbackModule`, which is our solution of the same chapter.
-    const exercise = exercises.find((each) => each === file);
-    const isUnfinished = exercise !== undefined && countTodos(exercise.written) > 0;
+    // The names that are erased from an exercise are looked up in `fallbackModule`, which is our
+    // solution of the same chapter.
+    const exercise = exercises.find((_, position) => erased[position] === file);
+    const isUnfinished = exercise !== undefined && exercise.text !== file.text;
     const module = {
       file: file.name,
-      text: exercise ? eraseUnfinished(exercise) : file.text,
+      text: file.text,
       findImportedModule,
       // The path of a reference solution looks like `chapters/03-voting/voting`.
       referenceChapter: file.isPackageFile ? modulePath.split('/')[1] : undefined,

@@ -1,24 +1,23 @@
 // Resolves the imports of a student's exercise. An exercise imports our solutions of earlier
 // chapters. If the student has solved such a chapter, the import is redirected to a generated
 // "bridge" module, which exports what the student's exercise exports, and our code for the rest.
+// That rest includes every rule and helper that is still unfinished.
 //
 // A "module path" is a path from the root without an extension: `chapters/03-voting/exercise`.
 
 import { parseModuleOutline } from './module-outline.ts';
+import { findUnfinished, listUnwrittenRules } from './unfinished.ts';
 
 export interface NamedSourceFile {
   /** The file's path as its author knows it, for messages. */
   readonly name: string;
   readonly text: string;
-  /** An earlier exercise as the student wrote it. In `text`, our rules have replaced any todos. */
-  readonly written?: string;
   /** True for a file of our chapters, as opposed to a student's file. */
   readonly isPackageFile?: boolean;
 }
 
 /** An earlier exercise that later chapters get in place of our solution. */
 export interface EarlierExerciseSource extends NamedSourceFile {
-  readonly written: string;
   readonly chapter: string;
   /** The student's other files that the exercise imports, by module path. */
   readonly files?: ReadonlyMap<string, NamedSourceFile>;
@@ -128,11 +127,40 @@ export function findEarlierExerciseFile(
   if (file === 'exercise') return exercise;
   if (!file.endsWith(bridgeSuffix)) return undefined;
 
-  // An explicit export takes precedence over the same name in an `export *`.
   const solutionFile = file.slice(0, -bridgeSuffix.length);
-  const studentExports = listExportedNames(exercise).join(', ');
-  return {
-    name: `${modulePath}.ts`,
-    text: `export { ${studentExports} } from './exercise.ts';\nexport * from './${solutionFile}.ts';\n`,
-  };
+  return { name: `${modulePath}.ts`, text: formatBridge(exercise, solutionFile) };
+}
+
+function formatBridge(exercise: EarlierExerciseSource, solutionFile: string): string {
+  const { parts, nodes } = findUnfinished(exercise.text);
+  const { exports } = parseModuleOutline(exercise.text);
+  const isAmong = (declarations: typeof parts, exported: string) =>
+    declarations.some(({ name }) => name === exports.get(exported)?.name);
+
+  const exported = listExportedNames(exercise);
+  const finished = exported.filter((name) => !isAmong([...parts, ...nodes], name));
+  // An explicit export takes precedence over the same name in an `export *`.
+  const lines = [
+    `export { ${finished.join(', ')} } from './exercise.ts';`,
+    `export * from './${solutionFile}.ts';`,
+  ];
+
+  const unwritten = JSON.stringify(listUnwrittenRules(exercise.text));
+  const unfinishedNodes = exported.filter((name) => isAmong(nodes, name));
+  if (unfinishedNodes.length > 0) {
+    lines.push(
+      "import { withRulesFrom } from '../../lib/rules/node.ts';",
+      "import * as $written from './exercise.ts';",
+      `import * as $ours from './${solutionFile}.ts';`,
+    );
+  }
+
+  // A later chapter builds on the student's `init`, and may take over the list of rules. Only a
+  // node from `nodeFromRules` has `edited`, and this file of our solution may not have the node.
+  for (const name of unfinishedNodes) {
+    const [written, ours] = [`$written.${name}`, `$ours.${name}`];
+    const completed = `withRulesFrom(${written}, ${ours}, ${unwritten})`;
+    lines.push(`export const ${name} = ${written}.edited && ${ours} ? ${completed} : ${written};`);
+  }
+  return `${lines.join('\n')}\n`;
 }

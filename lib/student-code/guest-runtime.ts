@@ -3,10 +3,19 @@
 // the result or the error as JSON. json-node.ts is the host's side of this exchange.
 
 import { GapError } from '../exercise/todo.ts';
-import type { NodeEvent, NodeId, NodeState, RaftNode, Saved } from '../node/contract.ts';
+import type {
+  NodeEvent,
+  NodeId,
+  NodeState,
+  RaftNode,
+  Saved,
+  StepResult,
+} from '../node/contract.ts';
 import { nodeIn } from '../node/exports.ts';
 import { Log } from '../node/log.ts';
 import { byRule } from '../rules/by-rule.ts';
+import type { Fallback } from '../rules/fallback.ts';
+import { withFallback } from '../rules/fallback.ts';
 
 /** What the host wants, if not an ordinary step. */
 export type StepMode =
@@ -21,12 +30,26 @@ export type StepMode =
   /** A call of the named export, with the state as its argument. */
   | { readonly call: string };
 
+/** A rule that has reached the todo named `gap`, and what that rule was given. */
+export interface StandInRequest {
+  readonly gap: string;
+  readonly rule: string;
+  readonly state: NodeState;
+  readonly event: NodeEvent;
+}
+
+/**
+ * The host's side of a fallback. It takes a StandInRequest as JSON, and returns the JSON of what
+ * happens in place of the rule, or '' if nothing stands in for it.
+ */
+export type AskForStandIn = (request: string) => string;
+
 /**
  * Answers a request, which has up to three lines of JSON: the state, the event, and an optional
  * StepMode. To start a node, the first line is an InitArguments, and the second is empty.
  */
 export interface JsonStepFunction {
-  (request: string): string;
+  (request: string, askForStandIn?: AskForStandIn): string;
   /** The node itself, for a host that trusts the program and wants to skip the JSON. */
   readonly node: RaftNode;
   readonly parseState: (text: string) => NodeState;
@@ -52,17 +75,30 @@ export function inside(submission: unknown): JsonStepFunction {
     return { state, effects: [] };
   };
 
-  const parseState = (text: string): NodeState => {
-    const plain = JSON.parse(text) as NodeState;
-    return usesLogClass && plain.log ? { ...plain, log: Log.of(plain.log) } : plain;
-  };
+  const restoreLog = (plain: NodeState): NodeState =>
+    usesLogClass && plain.log ? { ...plain, log: Log.of(plain.log) } : plain;
+  const parseState = (text: string) => restoreLog(JSON.parse(text) as NodeState);
 
-  const step = (stateText: string, eventText: string, mode: StepMode | undefined) => {
+  function createFallback(askForStandIn: AskForStandIn): Fallback {
+    return (error, rule, state, event) => {
+      if (!(error instanceof GapError)) throw error;
+
+      const request: StandInRequest = { gap: error.gap, rule, state, event };
+      const answer = askForStandIn(JSON.stringify(request));
+      if (answer === '') throw error;
+
+      const result = JSON.parse(answer) as StepResult<NodeState>;
+      return { ...result, state: restoreLog(result.state) };
+    };
+  }
+
+  const step = (stateText: string, eventText: string, mode?: StepMode, fallback?: Fallback) => {
     // `byRule` gives access to a node's rules one by one, or undefined if it isn't a list of rules.
     if (mode && 'rules' in mode) return { rules: byRule(node)?.rules };
 
     const before = parseState(stateText);
-    const event = JSON.parse(eventText) as NodeEvent;
+    const plainEvent = JSON.parse(eventText) as NodeEvent;
+    const event = fallback ? withFallback(plainEvent, fallback) : plainEvent;
     if (!mode) return node.step(before, event);
     if ('call' in mode) return { returned: callExport(submission, mode.call, before) };
     if ('stepBy' in mode) return byRule(node)?.stepBy(mode.stepBy, before, event);
@@ -79,14 +115,16 @@ export function inside(submission: unknown): JsonStepFunction {
     return areInputsUnchanged ? result : { ...result, mutates: true };
   };
 
-  const ask = (request: string) => {
+  const ask = (request: string, askForStandIn?: AskForStandIn) => {
     const [firstLine = '', event = '', modeText] = request.split('\n');
     const mode = modeText ? (JSON.parse(modeText) as StepMode) : undefined;
 
     try {
       const isInit = event === '';
       if (isInit) return JSON.stringify(init(firstLine));
-      return JSON.stringify(step(firstLine, event, mode));
+
+      const fallback = askForStandIn && createFallback(askForStandIn);
+      return JSON.stringify(step(firstLine, event, mode, fallback));
     } catch (error) {
       // The step has reached a gap, a part of the exercise that is still to be written.
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });

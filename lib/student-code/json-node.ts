@@ -19,9 +19,11 @@ import type { PlainLog } from '../node/log.ts';
 import { Log } from '../node/log.ts';
 import type { ByRule } from '../rules/by-rule.ts';
 import { byRule } from '../rules/by-rule.ts';
+import type { Fallback } from '../rules/fallback.ts';
+import { fallbackOf } from '../rules/fallback.ts';
 import type { ProgramCrash, SourceLocation } from './errors.ts';
 import { ContractError, LimitError, formatOverLimit, ThrownError } from './errors.ts';
-import type { StepMode } from './guest-runtime.ts';
+import type { AskForStandIn, StandInRequest, StepMode } from './guest-runtime.ts';
 
 const limits = {
   answerCharacters: 300_000,
@@ -49,6 +51,8 @@ export interface NodeRequest {
   readonly before?: NodeState;
   /** Asks the guest for something other than an ordinary step, such as the list of rules. */
   readonly mode?: StepMode;
+  /** Takes over for a rule that reaches a todo. */
+  readonly fallback?: Fallback | undefined;
 }
 
 /** Formats a request as a line for a node that runs as a process (docs/protocol.md). */
@@ -268,16 +272,37 @@ export abstract class JsonNode implements RaftNode {
     return answer;
   }
 
+  /** Lets the guest call a fallback, which runs out here. */
+  protected serveFallback(fallback: Fallback): AskForStandIn {
+    return (request) => {
+      const { gap, rule, state, event } = this.parse(request) as StandInRequest;
+      try {
+        return JSON.stringify(fallback(new GapError(gap), rule, state, event));
+      } catch (error) {
+        if (error instanceof GapError) return '';
+        throw error;
+      }
+    };
+  }
+
   private buildStepRequest(before: NodeState, event: NodeEvent): NodeRequest {
-    return { id: before.id, state: this.textOf(before), event: JSON.stringify(event), before };
+    const state = this.textOf(before);
+    return {
+      id: before.id,
+      state,
+      event: JSON.stringify(event),
+      before,
+      fallback: fallbackOf(event),
+    };
   }
 
   private askWithCache(request: NodeRequest): StepResult<NodeState> {
-    const { state, event, mode } = request;
+    const { state, event, mode, fallback } = request;
     const key = `${state}\n${event}${mode ? JSON.stringify(mode) : ''}`;
-    const cached = this.answerCache.get(key);
+    // An answer also depends on the fallback, which is not part of the key.
+    const cached = fallback ? undefined : this.answerCache.get(key);
     const result = cached ?? this.askOrCatch(request);
-    if (!cached) this.addToCache(key, result);
+    if (!cached && !fallback) this.addToCache(key, result);
 
     if (result instanceof Error) throw result;
     return result;

@@ -14,10 +14,6 @@ export interface SourceMap {
 
 export interface MappedFile {
   readonly name: string;
-  /**
-   * If reference rules were filled into the file: the bundled `text`, and what the student wrote.
-   */
-  readonly filledIn?: { readonly text: string; readonly written: string };
 }
 
 /**
@@ -36,43 +32,9 @@ export function mapBundlePositions(
     const segment = segmentsByLine[line - 1]?.findLast(([start]) => start < column);
     const [, sourceNumber, sourceLine = 0] = segment ?? [];
     const file = sourceNumber === undefined ? undefined : files[sourceNumber];
-    if (!file) continue;
-
-    const writtenLine = file.filledIn ? findWrittenLine(sourceLine, file.filledIn) : sourceLine;
-    if (writtenLine !== undefined) locations.push({ file: file.name, line: writtenLine + 1 });
+    if (file) locations.push({ file: file.name, line: sourceLine + 1 });
   }
   return locations;
-}
-
-/**
- * Finds a line of the filled-in text in what the student wrote. Filling in adds and moves lines,
- * so the match is the equal line with the most equal lines around it. If no match has an equal
- * neighbor, the line is taken to be ours, and the result is undefined. Lines count from 0.
- */
-function findWrittenLine(
-  line: number,
-  { text, written }: NonNullable<MappedFile['filledIn']>,
-): number | undefined {
-  const splitLines = (source: string) => source.split('\n').map((each) => each.trim());
-  const filledLines = splitLines(text);
-  const writtenLines = splitLines(written);
-
-  /** Walks up (-1) or down (1) from `candidate` and from `line`, while both texts agree. */
-  const countEqualLines = (candidate: number, direction: -1 | 1) => {
-    let count = 0;
-    const nextWritten = () => writtenLines[candidate + count * direction];
-    while (nextWritten() !== undefined && nextWritten() === filledLines[line + count * direction]) {
-      count++;
-    }
-    return count;
-  };
-  const scores = writtenLines.map(
-    (_, candidate) => countEqualLines(candidate, -1) + countEqualLines(candidate, 1),
-  );
-
-  // The line itself counts in both directions, so a match without an equal neighbor scores 2.
-  const best = Math.max(...scores);
-  return best > 2 ? scores.indexOf(best) : undefined;
 }
 
 /** The pattern must capture the file, and then the line. */

@@ -188,12 +188,3 @@ export function resolveSubmissionImport(
   }
   return { ours: join(root, file) };
 }
-
-/** The same submission, with another text in its exercise. */
-export const withExerciseText = (submitted: SubmittedProgram, text: string): SubmittedProgram => ({
-  ...submitted,
-  files: new Map(submitted.files).set(submitted.place, {
-    ...requireSubmissionFile(submitted, submitted.place),
-    text,
-  }),
-});

@@ -1,5 +1,5 @@
-// Generates a chapter's exercise from its reference solution, by replacing code with `todo` calls,
-// and fills a student's remaining todos with that solution. Read this file first, and then:
+// Generates a chapter's exercise from its reference solution, by replacing code with `todo` calls.
+// Read this file first, and then:
 // - exercise-comments.ts, inherited.ts, and exercise-api.ts, for the comments in an exercise;
 // - finished-rules.ts and bug-hunts.ts, for the files finished.ts and bug.ts next to it.
 //
@@ -15,13 +15,7 @@ import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-pla
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
 import { replaceWithTodos } from '../../../lib/exercise/blanks.ts';
 import { findActionBody } from '../../../lib/exercise/earlier-action.ts';
-import { fillTodos } from '../../../lib/exercise/fill-todos.ts';
-import {
-  listGaps,
-  listRulesWithHints,
-  countTodos,
-  findTodoLines,
-} from '../../../lib/exercise/gaps.ts';
+import { listGaps, listRulesWithHints, countTodos } from '../../../lib/exercise/gaps.ts';
 import type { ApiEntry } from '../../../lib/exercise/api-reference.ts';
 import type { SourceText } from '../../../lib/exercise/merge-sources.ts';
 import { reorderDeclarations, mergeSources } from '../../../lib/exercise/merge-sources.ts';
@@ -309,19 +303,5 @@ export function buildReferenceRuleSource(chapter: Chapter): SourceText {
   return {
     file: exerciseFile(chapter),
     text: mergeSources(readChapterRuleFiles(chapter), leftOut).text,
-  };
-}
-
-/**
- * Completes a student's exercise with the reference solution, wherever a todo is left. `unwritten`
- * names the gaps that have one.
- */
-export function fillInExercise(chapter: Chapter, text: string) {
-  const todos = findTodoLines(text);
-  return {
-    text: fillTodos({ file: exerciseFile(chapter), text }, buildReferenceRuleSource(chapter)),
-    unwritten: listGaps(chapter, text)
-      .map(({ rule }) => rule.name)
-      .filter((name) => todos.has(name)),
   };
 }

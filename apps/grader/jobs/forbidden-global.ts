@@ -21,8 +21,8 @@ export function locateForbiddenGlobal(
     return undefined;
   }
 
-  const earlier = (submitted.carried ?? []).map(({ name, written }) => ({ name, text: written }));
-  for (const { name: file, text } of [...submitted.files.values(), ...earlier]) {
+  const { files, carried = [] } = submitted;
+  for (const { name: file, text } of [...files.values(), ...carried]) {
     const use = flattenTree(parseSyntaxTree(text)).find((syntaxNode) => {
       // `globalThis.Date` is a use of `Date`, but the key in `{ Date: 1 }` is not.
       const names = splitDottedName(syntaxNode).filter((name) => name !== 'globalThis');

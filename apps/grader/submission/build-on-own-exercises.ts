@@ -1,6 +1,6 @@
 // An exercise normally builds on our solutions of the earlier chapters. This file builds it on the
 // student's own earlier exercises instead (`--own`), without changing any file on disk. Where such
-// an exercise still has todos, our code fills them in.
+// an exercise still has todos, the later chapters get our rules (lib/exercise/imports.ts).
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -12,7 +12,6 @@ import {
   selectCompatibleExercises,
   isBlankExercise,
 } from '../../../lib/exercise/earlier-exercises.ts';
-import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { resolveImportPath } from '../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../lib/exercise/module-outline.ts';
 import type { Authorship } from '../../../lib/exercise/authorship.ts';
@@ -135,17 +134,11 @@ async function readBegunExercise(
   if (submitted?.kind !== 'script') return undefined;
 
   const { files, place: exerciseModulePath } = submitted;
-  const written = files.get(exerciseModulePath)?.text ?? '';
-  if (isBlankExercise(chapter, written)) return undefined;
+  const text = files.get(exerciseModulePath)?.text ?? '';
+  if (isBlankExercise(chapter, text)) return undefined;
 
-  // `written` is the student's text, and `text` is what runs, with our code in place of the todos.
-  let text = written;
-  if (findTodoLines(written).size > 0) {
-    const { fillInExercise } = await import('../../generate/exercises/exercises.ts');
-    text = fillInExercise(chapter, written).text;
-  }
   // All exercises are called exercise.ts, so the name for messages must include the folder.
-  return { chapter: chapter.name, name: relative('', path), text, written, files };
+  return { chapter: chapter.name, name: relative('', path), text, files };
 }
 
 async function canLoad(submitted: SubmittedProgram): Promise<boolean> {

@@ -47,7 +47,7 @@ export interface OpenNodeOptions extends ProgramFlags {
   readonly privatePaths?: readonly string[];
   /** If `path` has several nodes, the message offers this command for each of their paths. */
   readonly commandFor?: (path: string) => string;
-  /** Changes the work before it starts, for example to fill in the rules that are unwritten. */
+  /** Changes the work before it starts, for example to build it on the earlier exercises. */
   readonly adapt?: (submission: Submission) => Promise<Submission>;
 }
 

@@ -9,6 +9,7 @@ import type { Context } from 'node:vm';
 import { GapError } from '../../exercise/todo.ts';
 import type { NodeEvent, NodeId, NodeState, StepResult } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
+import { fallbackOf } from '../../rules/fallback.ts';
 import { LimitError } from '../../student-code/errors.ts';
 import type { JsonStepFunction } from '../../student-code/guest-runtime.ts';
 import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
@@ -100,6 +101,8 @@ export class DirectNode extends JsonNode {
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */
   override step(state: NodeState, event: NodeEvent): StepResult<NodeState> {
     if (this.fatalError) throw this.fatalError;
+    // A fallback works on the grader's objects, so it is called through JSON, as from the sandbox.
+    if (fallbackOf(event)) return super.step(state, event);
     this.currentNodeId = state.id;
 
     // `state` and `after` are the grader's objects. `before` and `result.state` are their twins.
@@ -144,8 +147,10 @@ export class DirectNode extends JsonNode {
   protected ask(nodeRequest: NodeRequest): NodeOutput {
     this.currentNodeId = nodeRequest.id;
     const request = this.formatGuestRequest(nodeRequest);
-    const text = this.guard(() => this.program(request));
-    this.recordedAnswers.set(request, text);
+    const askForStandIn = nodeRequest.fallback && this.serveFallback(nodeRequest.fallback);
+    const text = this.guard(() => this.program(request, askForStandIn));
+    // `isPure` has only the text of a request, so it could not repeat one with a fallback.
+    if (!askForStandIn) this.recordedAnswers.set(request, text);
     return this.parseGuestAnswer(text);
   }
 

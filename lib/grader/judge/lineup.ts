@@ -10,7 +10,8 @@ import type { NodeId, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import type { RuleCall, SubmittedNode } from './isolated-rule.ts';
-import { buildGuardedReferenceNode, isolateRule, withStandIns } from './isolated-rule.ts';
+import { buildGuardedReferenceNode, isolateRule } from './isolated-rule.ts';
+import { withStandIns } from './stand-ins.ts';
 import { hasSolution } from './reference.ts';
 
 export const hasRule = (submitted: ByRule | undefined, rule: string): boolean =>

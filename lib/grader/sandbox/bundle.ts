@@ -25,23 +25,13 @@ const maxBundlingMs = 20_000;
 export const bundleSubmission = async (submitted: SubmittedProgram): Promise<string> =>
   (await runBundler(submitted, { withMap: false })).program;
 
-/**
- * Also returns a source map. If reference rules were filled into the exercise, `writtenExercise` is
- * its text before that, so that errors can cite the student's own line numbers.
- */
-export async function bundleWithSourceMap(submitted: SubmittedProgram, writtenExercise?: string) {
+/** Also returns a source map, so that an error can cite the student's line. */
+export async function bundleWithSourceMap(submitted: SubmittedProgram) {
   const { program, map } = await runBundler(submitted, { withMap: true });
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
   const files = sources.map((source): MappedFile | undefined => {
     const file = findFileByBundlerPath(submitted, source);
-    if (!file) return undefined;
-
-    // `text` is what was bundled, and `written` is what the student wrote, if that is different.
-    const { name, text } = file;
-    const exercisePath = submitted.place;
-    const isExercise = file === submitted.files.get(exercisePath);
-    const written = (isExercise ? writtenExercise : file.written) ?? text;
-    return written === text ? { name } : { name, filledIn: { text, written } };
+    return file && { name: file.name };
   });
   return { program, map: { mappings, files } };
 }

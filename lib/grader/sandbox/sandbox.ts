@@ -19,6 +19,7 @@ import {
   ProgramError,
   ThrownError,
 } from '../../student-code/errors.ts';
+import type { AskForStandIn } from '../../student-code/guest-runtime.ts';
 import type { NodeOutput, NodeRequest } from '../../student-code/json-node.ts';
 import { JsonNode } from '../../student-code/json-node.ts';
 import { ResettableMemory } from './memory.ts';
@@ -163,6 +164,10 @@ export class Sandbox extends JsonNode {
   private fatalError: LimitError | undefined;
   /** The node whose request is running, so that `print` can say who printed a line. */
   private currentNodeId: NodeId | undefined;
+  /** Serves the fallback of the running request, if it has one. */
+  private currentFallback: AskForStandIn | undefined;
+  /** Calls `currentFallback` from inside the engine. Only a request with a fallback gets it. */
+  private readonly askForStandIn: QuickJSHandle;
 
   /**
    * Loads a script from bundle.ts, and throws ProgramError or LimitError if that fails. Without
@@ -193,8 +198,12 @@ export class Sandbox extends JsonNode {
     this.context = runtime.newContext();
     this.memory = new ResettableMemory(engine.getWasmMemory());
 
+    const { context } = this;
+    this.askForStandIn = context.newFunction('askForStandIn', (request) =>
+      context.newString(this.currentFallback?.(context.getString(request)) ?? ''),
+    );
+
     if (print) {
-      const { context } = this;
       // This must return nothing, since the engine would take any result for a QuickJS value.
       const onPrint = (line: QuickJSHandle) => {
         print(context.getString(line), this.currentNodeId);
@@ -239,7 +248,9 @@ export class Sandbox extends JsonNode {
     if (this.fatalError) throw this.fatalError;
     this.memory.reset();
     this.currentNodeId = request.id;
+    this.currentFallback = request.fallback && this.serveFallback(request.fallback);
     const { context } = this;
+    const askForStandIn = request.fallback ? this.askForStandIn : context.undefined;
 
     // With a source map, we ask for the stack of any error, unless the request has its own mode.
     const requestText = this.formatGuestRequest(
@@ -250,7 +261,12 @@ export class Sandbox extends JsonNode {
     // No handle needs to be freed, because the next step begins with a reset of the memory.
     const text = context.getString(
       this.callWithinBudget(budget, () =>
-        context.callFunction(this.program, context.undefined, context.newString(requestText)),
+        context.callFunction(
+          this.program,
+          context.undefined,
+          context.newString(requestText),
+          askForStandIn,
+        ),
       ),
     );
 

@@ -3,7 +3,7 @@
 // A new survivor that is really wrong needs a new attack (a scripted test of one rule) instead.
 
 import test from 'tape';
-import { fillInExercise } from '../../../apps/generate/exercises/exercises.ts';
+import { solveExercise } from '../solve-exercise.ts';
 import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
 import { tryInNextChapter } from '../../../apps/grader/next-chapter.ts';
 import { mutateAnswer } from '../../../apps/grader/self-check/mutate.ts';
@@ -68,7 +68,7 @@ for (const chapter of inThisPart(gradedChapters)) {
     const exercise = readPackageFile(exerciseFile(chapter));
     // survivors.ts tells the mutants of the two answers apart by this prefix.
     const answers = [
-      { prefix: '', answer: fillInExercise(chapter, exercise).text },
+      { prefix: '', answer: solveExercise(chapter, exercise) },
       { prefix: 'student ', answer: await writeStudentAnswer(chapter) },
     ];
     for (const { answer } of answers) {

@@ -113,7 +113,7 @@ const chapter1Text = ({ condition = done, action = done } = {}) => `export const
   otherwise() { ${action}; },
 });
 export const count = rule({ name: 'count', then() {} });
-export const node = { rules: [vote, count] };`;
+export const node = nodeFromRules({ rules: [vote, count] });`;
 
 /** Chapter 2 adds an action to `vote`, on line 3. */
 const chapter2Text = (action) => `import * as before from '../01-a/a.ts';
@@ -131,8 +131,7 @@ function linkChapter2({ chapter1, chapter2Action = done }) {
     'chapters/01-a/a': ours,
     'chapters/02-b/exercise': { name: 'two.ts', text: chapter2Text(chapter2Action) },
   };
-  // `written` is what the student wrote, and `text` is the exercise with its todos filled in.
-  const exercise = { chapter: '01-a', name: 'one.ts', text: ours.text, written: chapter1 };
+  const exercise = { chapter: '01-a', name: 'one.ts', text: chapter1 };
   const carried = chapter1 ? [exercise] : [];
   const source = linkStudentSource('chapters/02-b/exercise', carried, (path) => files[path]);
   return { carried, source };
@@ -224,8 +223,8 @@ test('an earlier rule with a todo is traced to our file even if no later chapter
 });
 
 const bothChaptersSolved = [
-  { chapter: '01-a', name: 'one.ts', text: chapter1Text(), written: chapter1Text() },
-  { chapter: '02-b', name: 'two.ts', text: chapter2Text(done), written: chapter2Text(done) },
+  { chapter: '01-a', name: 'one.ts', text: chapter1Text() },
+  { chapter: '02-b', name: 'two.ts', text: chapter2Text(done) },
 ];
 
 test('a rule that an exercise does not have is traced to the latest chapter that has it', (t) => {
@@ -246,9 +245,9 @@ test('an exercise whose file is missing has no source, despite earlier exercises
 });
 
 test('our code stands in for an exercise that has a todo, does not fit, or is missing', (t) => {
-  const solved = { chapter: '01-a', written: chapter1Text() };
-  const unfinished = { chapter: '02-b', written: todo };
-  const unfit = { chapter: '03-c', written: done };
+  const solved = { chapter: '01-a', text: chapter1Text() };
+  const unfinished = { chapter: '02-b', text: todo };
+  const unfit = { chapter: '03-c', text: done };
   const selection = {
     // The node builds on four chapters. The student has three of them, and two of those are used.
     below: ['01-a', '02-b', '03-c', '04-d'].map((name) => ({ name })),
@@ -295,7 +294,7 @@ export const node = { rules: [count, beat, two.lead] };`;
     text: ourFiles[path] ?? chapter3,
     isPackageFile: path in ourFiles,
   });
-  const carried = [{ chapter: '01-a', name: 'one.ts', text: chapter1, written: chapter1 }];
+  const carried = [{ chapter: '01-a', name: 'one.ts', text: chapter1 }];
   const selection = { below: [{ name: '01-a', finished: [beat] }], candidates: carried, carried };
 
   const source = linkStudentSource('chapters/03-c/exercise', carried, findFile);
@@ -335,7 +334,7 @@ test('a student is told which of our rules and helpers are used for lack of an e
       about: 'an exported helper with a todo is unfinished, rather than unexported',
       chapter1: `${unfinishedMajority}\nexport { majority };`,
       told: [
-        'Our code fills in the todos in chapter 1: lead and majority.',
+        'Our code is used for what still reaches a todo in chapter 1: lead and majority.',
         "Our code is used for count-vote, because your chapter 1 doesn't export countVote.",
       ],
     },

@@ -7,7 +7,7 @@ import { findEarlierExerciseFile, resolveImportPath } from '../../../lib/exercis
 
 /** The student has solved chapter 4, but `acknowledge` is commented out there. */
 const text = 'export const appendEntries = 1;\n/*\nexport const acknowledge = 2;\n*/';
-const earlierExercises = [{ chapter: '04-replication', name: 'mine.ts', text, written: text }];
+const earlierExercises = [{ chapter: '04-replication', name: 'mine.ts', text }];
 const chapter5 = 'chapters/05-conflict-backoff/exercise';
 
 test('a relative import and one from the package resolve alike, in any case or extension', (t) => {
@@ -76,7 +76,7 @@ test('a bridge lists each value that an exercise exports, whatever the syntax', 
   ];
 
   for (const [written, names] of cases) {
-    const exercise = { chapter: '04-replication', name: 'mine.ts', text: written, written, files };
+    const exercise = { chapter: '04-replication', name: 'mine.ts', text: written, files };
 
     // The suffix `.own` asks for the bridge that replaces our storing.ts.
     const bridge = findEarlierExerciseFile('chapters/04-replication/storing.own', [exercise]);

@@ -141,7 +141,7 @@ test("an untouched exercise doesn't reveal the solution, nor does its saved run"
   // Save a run in which a hidden condition stops one of our rules, and print it from the file. The
   // stepper calls such a condition "a condition that is yours to find".
   const index = explanations.findIndex((why) =>
-    /Our version runs for now.*yours to find/.test(why),
+    /our version of the whole rule runs.*yours to find/.test(why),
   );
   const trace = join(createEmptyFolder(t), 'mine.trace.jsonl');
   writeTrace(runs[index].recorded, trace);

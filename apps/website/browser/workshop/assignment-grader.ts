@@ -15,6 +15,7 @@ import {
 import type { CheckingStage } from '../../../../lib/grader/exercise-status.ts';
 import { pickRunFailure } from '../../../../lib/grader/exercise-status.ts';
 import type { PassedRuns } from '../../../../lib/grader/judge/lookahead.ts';
+import { withStandIns } from '../../../../lib/grader/judge/stand-ins.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { listEarlierChapters, attributeToEditorFile } from './chapters-to-build-on.ts';
 import type { GradingState } from './grading-state.ts';
@@ -52,14 +53,15 @@ export class AssignmentGrader {
 
   async grade(assignment: Assignment, options: GradeOptions): Promise<GradingState> {
     const { text, compiled, signal, onPartialResult } = options;
-    const { compilerErrors, filledIn, ...bundle } = compiled;
+    const { compilerErrors, ...bundle } = compiled;
     const request = { ...bundle, text, chapter: assignment.name, seed: 1 };
 
     // 1. Play the attacks.
     const attackResponse = await this.pool.judge({ ...request, plays: 'attacks' }, signal);
     const { attacks } = attackResponse;
     const attacksBeforeEdit = this.latestAttacks;
-    const node = await Sandbox.load(filledIn);
+    const written = await Sandbox.load(bundle.program);
+    const { node } = withStandIns(assignment.node, { node: written, rules: undefined });
     const replayer = new LossReplayer(assignment, bundle.program);
     const earlyLosses = await replayer.replayLosses(attacks);
 

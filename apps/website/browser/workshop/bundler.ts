@@ -1,12 +1,11 @@
 // The grader's sandbox runs a single script, and a browser has no bundler to make it. So this file
 // compiles an exercise and all that it imports to CommonJS, and wraps the modules in a tiny loader.
 // A "module path" is a path from the root without its extension: `chapters/03-voting/exercise`.
-// A file with a `written` text is the student's, and only such files get a source map.
+// Only the student's files get a source map.
 
 import type { SourceMapMappings, SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import { decode, encode } from '@jridgewell/sourcemap-codec';
 import ts from 'typescript';
-import { findTodoLines } from '../../../../lib/exercise/gaps.ts';
 import type { NamedSourceFile } from '../../../../lib/exercise/imports.ts';
 import {
   findEarlierExerciseFile,
@@ -14,8 +13,6 @@ import {
   sourceExtensionPattern,
 } from '../../../../lib/exercise/imports.ts';
 import { listImportedPaths } from '../../../../lib/exercise/module-outline.ts';
-import type { SourceText } from '../../../../lib/exercise/merge-sources.ts';
-import { fillTodos } from '../../../../lib/exercise/fill-todos.ts';
 import type { MappedFile, SourceMap } from '../../../../lib/student-code/stack-locations.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 
@@ -38,10 +35,6 @@ const runtimePath = 'lib/student-code/guest-runtime';
 
 /** The latest compilation of each module path. */
 const cache = new Map<string, CompiledModule>();
-
-/** Replaces the rules that still have a todo with those of the reference solution. */
-export const fillTodosIfAny = (text: string, solution: SourceText): string =>
-  findTodoLines(text).size > 0 ? fillTodos({ file: solution.file, text }, solution) : text;
 
 /**
  * `path` is the exercise's path from the root. Imports lead to the student's earlier exercises
@@ -67,20 +60,19 @@ export function bundleExercise(
   const modulePaths = new Set([mainPath, runtimePath]);
   for (const modulePath of modulePaths) {
     const file = findFile(modulePath);
-    const module = compileWithCache(modulePath, file);
+    const isStudentFile = [exercise, ...carried].includes(file);
+    const module = compileWithCache(modulePath, file.text, isStudentFile);
     const imports = resolveImports(module, modulePath, carried);
     for (const [, importedPath] of imports) modulePaths.add(importedPath);
 
     lines.push(
       `${JSON.stringify(modulePath)}: [new Map(${JSON.stringify(imports)}), (exports, require) => {`,
     );
-    const { name, text, written } = file;
-    if (written !== undefined) {
+    if (isStudentFile) {
       // A source map has an entry for each line, so the lines above this module get empty ones.
       while (mappings.length < lines.length) mappings.push([]);
       mappings.push(...withSourceIndex(mappedFiles.length, module.mappings));
-      // If our rules have replaced todos, `text` differs from what the student has `written`.
-      mappedFiles.push({ name, ...(text !== written && { filledIn: { text, written } }) });
+      mappedFiles.push({ name: file.name });
     }
     lines.push(...module.code.split('\n'), '}],');
   }
@@ -129,17 +121,20 @@ const withSourceIndex = (sourceIndex: number, mappings: SourceMapMappings): Sour
     ]),
   );
 
-function compileWithCache(modulePath: string, file: NamedSourceFile): CompiledModule {
+function compileWithCache(
+  modulePath: string,
+  text: string,
+  isStudentFile: boolean,
+): CompiledModule {
   const cached = cache.get(modulePath);
-  if (cached?.text === file.text) return cached;
+  if (cached?.text === text) return cached;
 
-  const module = compile(file);
+  const module = compile(text, isStudentFile);
   cache.set(modulePath, module);
   return module;
 }
 
-function compile({ text, written }: NamedSourceFile): CompiledModule {
-  const isStudentFile = written !== undefined;
+function compile(text: string, isStudentFile: boolean): CompiledModule {
   const {
     outputText,
     sourceMapText = '{}',

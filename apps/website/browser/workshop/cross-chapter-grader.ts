@@ -58,7 +58,7 @@ export class CrossChapterGrader {
     signal: AbortSignal,
   ): Promise<NextChapterFailure | undefined> {
     const { chapter, next, text: nextText } = check;
-    const exercise = { chapter: chapter.name, name: exerciseFile(chapter), written: text, text };
+    const exercise = { chapter: chapter.name, name: exerciseFile(chapter), text };
     const data = await this.data;
     const nextData = await fetchExerciseData(exerciseFile(next));
     const earlier = { carried: [exercise], files: { ...data.files, ...nextData.files } };
@@ -131,15 +131,13 @@ export class CrossChapterGrader {
     return { candidates: stored.map(({ exercise }) => exercise), files };
   }
 
-  /** Our rules take the place of those that the student has not written. */
   private async readStoredExercise(chapter: Chapter) {
-    const written = readStorage(exerciseStorageKey(chapter.name));
-    if (written === undefined || isBlankExercise(chapter, written)) return undefined;
+    const text = readStorage(exerciseStorageKey(chapter.name));
+    if (text === undefined || isBlankExercise(chapter, text)) return undefined;
 
     const name = exerciseFile(chapter);
-    const { filling: solution, files: importedFiles } = await fetchExerciseData(name);
-    const text = await this.compiler.ask<string>({ fill: written, solution });
-    const exercise: EarlierExerciseSource = { chapter: chapter.name, name, written, text };
+    const { files: importedFiles } = await fetchExerciseData(name);
+    const exercise: EarlierExerciseSource = { chapter: chapter.name, name, text };
     return { exercise, importedFiles };
   }
 

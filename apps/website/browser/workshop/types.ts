@@ -1,6 +1,5 @@
 // The web worker that runs the TypeScript compiler. It type-checks the exercise while a student
-// types, completes names, and bundles the exercise into a program for the grader's sandbox. In that
-// program, the rules of our reference solution replace the rules that still have a todo.
+// types, completes names, and bundles the exercise into a program for the grader's sandbox.
 
 import ts from 'typescript';
 import { capstoneStarter } from '../../../../lib/chapter/files.ts';
@@ -17,25 +16,21 @@ import { listCompletionsAt, collectIdentifiers } from './completions.ts';
 import type { EarlierExerciseFiles } from './chapters-to-build-on.ts';
 import { editorFileNames } from './chapters-to-build-on.ts';
 import type { BrowserBundle } from './bundler.ts';
-import { bundleExercise, fillTodosIfAny } from './bundler.ts';
+import { bundleExercise } from './bundler.ts';
 
 export type TypeWorkerRequest =
   /** Must come first. `language` has the declarations of JavaScript's standard library. */
   | { readonly open: ExerciseTexts; readonly language: TextsByPath }
   /** Type-checks and bundles this text. */
   | { readonly check: string }
-  /** Replaces the unwritten rules in this text with those of `solution`. */
-  | { readonly fill: string; readonly solution: SourceText }
   /** Bundles this text on top of `earlier`. The default `path` is that of the open exercise. */
   | { readonly link: string; readonly earlier: EarlierExerciseFiles; readonly path?: string }
   /** Lists the completions at an offset in this text. */
   | { readonly complete: string; readonly offset: number };
 
-/** After a syntax error, `program` and `filledIn` are empty. */
+/** After a syntax error, `program` is empty. */
 export interface CompiledExercise extends BrowserBundle {
   readonly compilerErrors: readonly ExplainedCompilerError[];
-  /** The program with our rules in place of unwritten ones. It is only watched, never graded. */
-  readonly filledIn: string;
 }
 
 const options: ts.CompilerOptions = {
@@ -93,23 +88,14 @@ function check(text: string): CompiledExercise {
 
   const compilerErrors = explainCompilerErrors(program, file, findUnknownFields(program, [file]));
   if (program.getSyntacticDiagnostics(file).length > 0) {
-    return { compilerErrors, program: '', filledIn: '', map: { mappings: '', files: [] } };
+    return { compilerErrors, program: '', map: { mappings: '', files: [] } };
   }
 
-  const withoutEarlier = { carried: [], files };
-  const asWritten = { name: editorFileName(), written: text, text };
-  const filledIn = fillAndBundle(text, withoutEarlier).program;
-  return { compilerErrors, filledIn, ...bundleExercise(solution.file, asWritten, withoutEarlier) };
+  return { compilerErrors, ...link(text, { carried: [], files }) };
 }
 
-function fillAndBundle(
-  written: string,
-  earlier: EarlierExerciseFiles,
-  path = solution.file,
-): BrowserBundle {
-  const text = fillTodosIfAny(written, solution);
-  return bundleExercise(path, { name: editorFileName(), written, text }, earlier);
-}
+const link = (text: string, earlier: EarlierExerciseFiles, path = solution.file): BrowserBundle =>
+  bundleExercise(path, { name: editorFileName(), text }, earlier);
 
 function complete(text: string, offset: number): readonly Completion[] {
   updateExercise(text);
@@ -131,8 +117,7 @@ function openExercise(exercise: ExerciseTexts, standardLibrary: TextsByPath): vo
 function answer(request: TypeWorkerRequest) {
   if ('check' in request) return check(request.check);
   if ('complete' in request) return complete(request.complete, request.offset);
-  if ('fill' in request) return fillTodosIfAny(request.fill, request.solution);
-  if ('link' in request) return fillAndBundle(request.link, request.earlier, request.path);
+  if ('link' in request) return link(request.link, request.earlier, request.path);
   return openExercise(request.open, request.language);
 }
 

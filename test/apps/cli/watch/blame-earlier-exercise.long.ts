@@ -140,7 +140,10 @@ test("an exception in an unfinished exercise is shown at its line in the student
   const { output } = watchChapter4({ [votingFile]: exercise }, '--own');
 
   // "… the todos in chapter 3: adopt-newer-term, count-vote, become-leader, and majority."
-  t.match(output, /Our code fills in the todos in chapter 3: [^.]*count-vote, become-leader/);
+  t.match(
+    output,
+    /Our code is used for what still reaches a todo in chapter 3: [^.]*count-vote, become-leader/,
+  );
   // "… fails with your chapter 3 code. … > 58 │ throw new Error('oops');"
   t.match(output, RegExp(`your chapter 3 code\\..*> ?${lineNumberOf('oops', exercise)} │ throw`));
   t.end();

@@ -3,7 +3,7 @@
 
 import test from 'tape';
 import { describeSolutionCopies } from '../../../../apps/grader/gradebook/copies.ts';
-import { fillInExercise } from '../../../../apps/generate/exercises/exercises.ts';
+import { solveExercise } from '../../../chapters/solve-exercise.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -58,9 +58,9 @@ test("an imported file may be an earlier chapter's solution, but not this chapte
 });
 
 test('an exercise whose blanks are filled in with exactly our code is not flagged', async (t) => {
-  const solved = fillInExercise(chapter, readPackageFile('chapters/02-terms/exercise.ts'));
+  const solved = solveExercise(chapter, readPackageFile('chapters/02-terms/exercise.ts'));
 
-  const notes = await describeCopiesIn({ 'exercise.ts': solved.text });
+  const notes = await describeCopiesIn({ 'exercise.ts': solved });
 
   t.equal(notes, '');
 });

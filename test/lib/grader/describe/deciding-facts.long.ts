@@ -20,7 +20,7 @@ import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
-import { fillInExercise } from '../../../../apps/generate/exercises/exercises.ts';
+import { solveExercise } from '../../../chapters/solve-exercise.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
@@ -121,7 +121,7 @@ test('if a leader has a membership change in place of a committed entry, that ch
  */
 async function gradeExercise(chapterName, codeByRule) {
   const chapter = assignmentNamed(chapterName);
-  const { text } = fillInExercise(chapter, writeExercise(chapter, codeByRule));
+  const text = solveExercise(chapter, writeExercise(chapter, codeByRule));
   const node = await loadExercise(chapter, text);
 
   function findMainFailure(options) {

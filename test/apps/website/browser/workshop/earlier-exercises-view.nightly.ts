@@ -130,11 +130,11 @@ stay(
 
     // "… Your code is in 18 of this node's 19 rules."
     t.match(report, /^Your code also passes with your earlier chapters. Your code is in \d+ of/);
-    // "Our code is used for chapter 1, which you haven't written. Our code fills in the todos in
-    // chapter 3: grant-vote, … Our code is used for chapter 2, because the current chapter can't …"
+    // "Our code is used for chapter 1, which you haven't written. Our code is used for what still
+    // reaches a todo in chapter 3: grant-vote, … Our code is used for chapter 2, because the …"
     t.match(
       report,
-      /chapter 1, which you haven't written.*todos in chapter 3.*chapter 2, because the current chapter can't/,
+      /chapter 1, which you haven't written.*todo in chapter 3.*chapter 2, because the current chapter can't/,
     );
     t.deepEqual(await readSolvedChapters(page), ['04-replication']);
   },
