@@ -5,6 +5,8 @@ import { commitNotice } from './commit-notice.ts';
 
 const nodes = ['A', 'B', 'C'];
 
+const logWithTerms = (...terms: number[]) => terms.map((term) => ({ term, command: `x=${term}` }));
+
 export default chapterAfter(6, {
   title: 'Commit notices',
   node: commitNotice,
@@ -86,6 +88,54 @@ export default chapterAfter(6, {
             network: "B's notice about entry 2 reaches A before the entry does.",
             node: 'Your A commits its own entry 2, x=1.',
             risk: 'A applies a command that B and C never will.',
+          });
+        }
+      },
+    },
+    {
+      name: 'a notice about an older entry than the node has',
+      rule: 'learn-from-notice',
+      nodes,
+      targets: ['C'],
+      // As in Figure 8, entry 2 of term 2 was committed in term 4, and C has a rival from term 3.
+      start: {
+        A: { currentTerm: 4, log: logWithTerms(1, 2, 4), commitIndex: 2 },
+        B: { currentTerm: 4, log: logWithTerms(1, 2, 4) },
+        C: { currentTerm: 3, log: logWithTerms(1, 3) },
+      },
+      play(run) {
+        run.timeout('A');
+        run.settle('A', 'B');
+        run.deliver('CommitNotice', 'A', 'C');
+        if (run.stateOf('C').commitIndex >= 2) {
+          beaten({
+            network: "A's notice about entry 2 of term 2 reaches C, whose entry 2 is from term 3.",
+            node: 'Your C commits its own entry 2.',
+            risk: 'C applies a command that A and B never will.',
+          });
+        }
+      },
+    },
+    {
+      name: 'a heartbeat with nothing new to announce',
+      rule: 'announce-commit',
+      nodes,
+      targets: nodes,
+      play(run) {
+        let notices = 0;
+        run.listen(({ event }) => {
+          if (event?.type === 'CommitNotice') notices += 1;
+        });
+
+        run.timeout('A');
+        run.settle();
+        run.timeout('A', 'heartbeat');
+        run.settle();
+        if (notices > 2) {
+          beaten({
+            network: 'A commits its no-op, and later sends a heartbeat.',
+            node: `Your nodes send ${notices} notices, but one from A to each follower is enough.`,
+            risk: 'The extra notices load the network for nothing.',
           });
         }
       },

@@ -408,9 +408,21 @@ async function gradeSolution(
     runs: { folder: runsFolder },
     hasSpareThread: workers.size > 1,
   });
-  return publishReport(report, flags, runsFolder, (color) =>
+  const outcome = publishReport(report, flags, runsFolder, (color) =>
     formatTextReport(redactHiddenTests(report), { color }),
   );
+
+  // Our own tests grade the mutants of the book's chapters.
+  const mutated = submission.chapters.filter(({ folder }) => folder);
+  if (mutated.length === 0 || !outcome.ok || !isForTerminal(flags)) return outcome;
+
+  // The mutants take a while, so the grade comes first.
+  process.stdout.write(outcome.text);
+  const { describeSurvivors } = await import('../../grader/self-check/surviving-mutants.ts');
+  let text = '';
+  for (const chapter of mutated)
+    text += await describeSurvivors(chapter, { course, workers, seed });
+  return { ...outcome, text };
 }
 
 /**

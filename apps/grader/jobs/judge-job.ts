@@ -21,7 +21,7 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
 import type { JudgingContext } from './judge-node.ts';
-import { judgeInFull, runSmokeTest, playAttacks } from './judge-node.ts';
+import { judgeInFull, judgeMutant, runSmokeTest, playAttacks } from './judge-node.ts';
 import { BuildError, loadSubmittedNode } from '../submission/load.ts';
 import { describeOtherChapter } from '../submission/wrong-chapter.ts';
 import { describeOutdatedToolchain } from '../submission/outdated-toolchain.ts';
@@ -219,6 +219,7 @@ async function gradeScript(
 
   // First come the attacks, scripted tests of single rules.
   const attacked = await playAttacks(loaded);
+  if (job.isMutant) return { results: await judgeMutant({ ...loaded, attacked }) };
   if (attacked?.shown.length) notify({ attacks: attacked.shown });
   const { results, passed } = await runSmokeTestAndRubric({ ...loaded, attacked }, notify);
   return { results, passed };

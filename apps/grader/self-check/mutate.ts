@@ -25,6 +25,12 @@ const shiftedComparisons: Readonly<Record<string, readonly string[]>> = {
   '!==': ['<', '>'],
 };
 
+const printer = ts.createPrinter({ removeComments: true });
+
+/** Gives the same text for code in a solution and for its copy in the blank, which is reformatted. */
+const print = (node: ts.Node) =>
+  printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile());
+
 const operatorOf = (node: ts.Node) =>
   ts.isBinaryExpression(node) ? node.operatorToken.getText() : '';
 
@@ -79,7 +85,7 @@ function shiftComparison(node: ts.Node): Edit[] {
 /** Turns `x + 1` and `x - 1` into `x`. */
 function dropOne(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || node.right.getText() !== '1') return [];
-  return ['+', '-'].includes(operatorOf(node)) ? [{ code: node.left.getText() }] : [];
+  return ['+', '-'].includes(operatorOf(node)) ? [{ code: print(node.left) }] : [];
 }
 
 const mutations = [deleteStatement, makeConstant, shiftComparison, dropOne];
@@ -112,7 +118,7 @@ function mutateDeclarations(declarations: Iterable<ts.Statement>): Map<string, s
   for (const node of [...declarations].flatMap(flatten)) {
     const { text } = node.getSourceFile();
     for (const { code, label = code } of mutations.flatMap((mutation) => mutation(node))) {
-      let name = `${placeOf(node)}: ${node.getText()} → ${label}`.replace(/\s+/g, ' ');
+      let name = `${placeOf(node)}: ${print(node)} → ${label}`.replace(/\s+/g, ' ');
       while (mutants.has(name)) name += ' (again)';
       mutants.set(name, text.slice(0, node.getStart()) + code + text.slice(node.end));
     }

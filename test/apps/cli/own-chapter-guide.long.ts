@@ -56,9 +56,11 @@ test('the guide leads from an empty folder to a gradebook', (t) => {
   followSection(course, 'Write the solution');
   followSection(course, 'Describe the chapter');
   const checked = followSection(course, 'Check the chapter');
-  const [passingSample] = readCodeBlocks('Check the chapter', 'text');
+  const [passingSample, , survivorsSample] = readCodeBlocks('Check the chapter', 'text');
   t.equal(checked.status, 0, checked.stderr);
   checkSampleMatches(t, passingSample, checked.stdout);
+  // The only version with full points is the one that the guide explains as harmless.
+  checkSampleMatches(t, survivorsSample, checked.stdout);
 
   const tested = followSection(course, 'Add hidden tests');
   t.equal(tested.status, 0, tested.stderr);
@@ -76,7 +78,7 @@ test('the guide leads from an empty folder to a gradebook', (t) => {
   t.end();
 });
 
-test("without its goal and its attack, the guide's chapter is refused, and gets no handout", (t) => {
+test("without its goal and its attacks, the guide's chapter is refused, and gets no handout", (t) => {
   const { root, course } = createCourse();
   followSection(course, 'Write the solution');
   followSection(course, 'Describe the chapter');

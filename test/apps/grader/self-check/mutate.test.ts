@@ -66,6 +66,17 @@ test('a mutant that shifts a comparison adds ?? 0 to both sides', (t) => {
   t.end();
 });
 
+test('a supplied helper is left alone, even if the blank has another layout and no comments', (t) => {
+  const blank = `function shared(a) { if (a > 1) { go(); } }${exercise}`;
+  const answer = `function shared(a) { if (a>1) { /* Why. */ go() } }${ruleWith('a', 'shared();')}`;
+
+  t.deepEqual(
+    [...mutateAnswer(blank, answer).keys()],
+    ['vote.when: a → true', 'vote.when: a → false', 'vote.then: shared(); → deleted'],
+  );
+  t.end();
+});
+
 test('a supplied condition is left alone, even if the answer keeps it in a constant', (t) => {
   const answer = `const shared = { 'is up': (me) => me.isUp, 'may vote': (me) => a };
     const vote = rule({ when: shared });`;

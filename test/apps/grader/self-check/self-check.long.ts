@@ -36,7 +36,8 @@ function copyChapter(original: string, overrides = '', editSolution = (text: str
 function checkCopy(...edits) {
   const copy = copyChapter(...edits);
   const args = ['grade', '--solution', '--chapter', `./${basename(copy)}`, '--seed', '1'];
-  return runCliIn(dirname(copy), args);
+  // This format skips the mutants, which surviving-mutants.long.ts tests.
+  return runCliIn(dirname(copy), [...args, '--format', 'tap']);
 }
 
 test('the witness and the example pass', (t) => {
