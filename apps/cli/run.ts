@@ -2,6 +2,8 @@
 // first argument is a chapter, the capstone, or a trace, which is a recorded run. The second one is
 // the user's own node. Only the capstone has a default node: a trace never decides which code runs.
 
+import { existsSync } from 'node:fs';
+import { splitLogsError } from '../../chapters/06-partitions/teaching/logs-flag.ts';
 import { isOwnChapterName } from '../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
@@ -45,6 +47,8 @@ export const command = withChapterFlags(stepperCommand)
     "explain a trace of an instructor's own chapter with the rules in this folder",
   )
   .action(async (what: string, rest: string[], { chapter: chapterFlag, ...flags }: Flags) => {
+    if (flags.logs !== undefined && rest.some((word) => !existsSync(word))) throw splitLogsError();
+
     const target = parseTarget('run', [what, ...rest]);
     const { node } = target;
     if (target.kind === 'trace') return runTrace(target.file, node, chapterFlag, flags);

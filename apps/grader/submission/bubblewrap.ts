@@ -116,23 +116,21 @@ export function limitProcessesIfSafe(count: number): string {
   return countsProcessesPerSandbox ? `${formatProcessLimit(count)}\n` : '';
 }
 
-let trial: { readonly problem: string | undefined } | undefined;
+const errorsByExecutable = new Map<string, string | undefined>();
 
 /** Returns sentences that say why this computer has no sandbox, and what to do about it. */
 export function findSandboxProblem(): string | undefined {
-  trial ??= { problem: tryBubblewrap() };
-  return trial.problem;
-}
-
-function tryBubblewrap(): string | undefined {
   if (process.platform !== 'linux') {
     return 'The sandbox needs bubblewrap, which runs only on Linux. Grade on Linux, or in a virtual machine with Linux.';
   }
-  if (findExecutable('bwrap') === undefined) {
+  const bwrap = findExecutable('bwrap');
+  if (bwrap === undefined) {
     return 'The sandbox needs bubblewrap, which is not installed. Install it, as with `sudo apt install bubblewrap`.';
   }
 
-  const error = tryInSandbox('true', findToolchain([], []), { hiddenPaths: [] });
+  const error = errorsByExecutable.getOrInsertComputed(bwrap, () =>
+    tryInSandbox('true', findToolchain([], []), { hiddenPaths: [] }),
+  );
   if (error === undefined) return undefined;
   return `The sandbox needs bubblewrap, which this system or container does not let run (${error}). Allow it to create user namespaces, or grade on another computer.`;
 }

@@ -13,6 +13,11 @@ export interface LogsFlags extends StepperFlags {
   readonly logs?: string;
 }
 
+export const splitLogsError = (): UsageError =>
+  new UsageError(
+    'There are too many arguments. Put all the logs in one pair of quotes, as in `--logs "1 2, 1, -"`.',
+  );
+
 /** Adds `--logs` to a command, with a clear error for logs that the shell has split at spaces. */
 export const withLogsFlag = (command: Command): Command =>
   command
@@ -22,12 +27,7 @@ export const withLogsFlag = (command: Command): Command =>
     )
     .exitOverride((error) => {
       const hasLogs = command.opts<LogsFlags>().logs !== undefined;
-      if (error.code === 'commander.excessArguments' && hasLogs) {
-        throw new UsageError(
-          'There are too many arguments. Put all the logs in one pair of quotes, as in `--logs "1 2, 1, -"`.',
-        );
-      }
-      throw error;
+      throw error.code === 'commander.excessArguments' && hasLogs ? splitLogsError() : error;
     });
 
 /**

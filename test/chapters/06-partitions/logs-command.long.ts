@@ -134,6 +134,7 @@ test('bad input gets one line and exit code 2, and writes nothing', (t) => {
     { args: ['1 x, 1', '--out', join(folder, 'new.md')], says: /"x" in "1 x" is not a term/ },
     { args: [''], says: /No logs were found/ },
     { args: ['1, 1, 1, 1, 1, 1, 1, 1'], says: /the limit is 7 nodes/ },
+    { args: ['1,', '1'], says: /in one pair of quotes/ },
     { args: ['1', '2,', '1'], says: /in one pair of quotes/ },
     { args: ['1', '--out', notes], says: /not a worksheet/ },
     // A file is used as a folder. The operating system words this error, which names the file.

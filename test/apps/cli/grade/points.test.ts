@@ -136,7 +136,12 @@ longTest(
       unwrapped,
       /your 'has not voted for another candidate this term' is true: votedFor is \w/,
     );
-    t.ok(text.includes(`raft-notebook run '${runFile}'`), 'the path is quoted, as it has a space');
+    // The command names a copy of the run, such as safety.353ffd98.trace.jsonl.
+    const withoutHash = text.replace(/\.[0-9a-f]{8}\.trace/, '.trace');
+    t.ok(
+      withoutHash.includes(`raft-notebook run '${runFile}'`),
+      'the path is quoted, as it has a space',
+    );
   },
 );
 

@@ -57,7 +57,6 @@ const tryOpening = (options): Promise<string> =>
     throw error;
   });
 
-// A process tries bubblewrap only once, so this test comes first. The others need no sandbox.
 test("without a sandbox, only the project's own program runs", needsPython, async (t) => {
   const tools = createFolderWith({});
   writeFileSync(join(tools, 'bwrap'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
