@@ -13,7 +13,6 @@ import { gradedChapters } from '../chapters/chapters.ts';
 import { generateBugHuntSource } from '../apps/generate/exercises/bug-hunts.ts';
 import { generateExerciseSource } from '../apps/generate/exercises/exercises.ts';
 import { generateFinishedRulesSource } from '../apps/generate/exercises/finished-rules.ts';
-import { listExerciseApiEntries } from '../apps/generate/exercises/exercise-api.ts';
 import { bugFile, exerciseFile, finishedFile } from '../lib/chapter/files.ts';
 
 const formatSource = async (file: string, text: string): Promise<string> =>
@@ -38,8 +37,7 @@ export async function generateExerciseFiles(
 
   const blankChecksums: Record<string, string[]> = {};
   for (const chapter of gradedChapters) {
-    const source = generateExerciseSource(chapter, listExerciseApiEntries(chapter));
-    const blank = await formatSource(exerciseFile(chapter), source);
+    const blank = await formatSource(exerciseFile(chapter), generateExerciseSource(chapter));
     addUnlessDifferent(exerciseFile(chapter), blank);
     blankChecksums[chapter.name] = [blank, adaptToProject(chapter, blank)].map(
       computeBlankChecksum,

@@ -5,6 +5,9 @@ import { basename } from 'node:path';
 import type { ChapterDefinition } from '../../lib/chapter/extend.ts';
 import { listChangedRules } from '../../lib/chapter/extend.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
+import type { ExerciseTask } from '../../lib/chapter/task.ts';
+import { listOwnConditions, mapConditionsToWrite } from '../../lib/chapter/task.ts';
+import type { RuleInfo } from '../../lib/rules/rule.ts';
 import { findNearestName } from '../../lib/terminal/flags.ts';
 import type { FieldPath } from './mistakes.ts';
 import { DefinitionMistake } from './mistakes.ts';
@@ -34,6 +37,7 @@ export function assertNames(definition: ChapterDefinition, base: Chapter, soluti
 
   assertAssignedOrGiven(definition, base);
   assertExported(definition, solution);
+  assertTasks(definition);
   assertAttacks(definition);
   assertInheritance(definition, base);
 }
@@ -91,7 +95,7 @@ function assertAssignedOrGiven({ node, hints, given = [] }: ChapterDefinition, b
   }
 }
 
-/** chapter.ts goes into the handout as it is, so the node must be built in the other file. */
+/** chapter.ts goes into the handout, so the node must be built in the other file. */
 function assertExported({ node, hints }: ChapterDefinition, { file, exports }: Solution): void {
   const exported = Object.values(exports);
   if (!exported.includes(node)) {
@@ -105,6 +109,51 @@ function assertExported({ node, hints }: ChapterDefinition, { file, exports }: S
   if (hidden) {
     const problem = `The rule '${hidden.name}' is assigned, but ${basename(file)} does not export it. Declare it there with \`export const\`.`;
     throw new DefinitionMistake(['hints', hidden.name], problem);
+  }
+}
+
+/** The names in `writes` and `given` are in the solution's source, so the generator checks them. */
+function assertTasks({ node, hints, tasks = {} }: ChapterDefinition): void {
+  for (const [name, task] of Object.entries(tasks)) {
+    const path = ['tasks', name];
+    assertAmong(
+      name,
+      Object.keys(hints),
+      path,
+      'A task needs a rule with hints, but none is named',
+    );
+
+    const { when = {}, writes = [] } = task;
+    if (Object.keys(when).length + writes.length === 0) {
+      const problem = `The task for '${name}' leaves students nothing to write. Add \`when\` or \`writes\`.`;
+      throw new DefinitionMistake(path, problem);
+    }
+
+    const rule = node.rules.find((each) => each.name === name);
+    if (rule) assertTaskConditions(rule, task, [...path, 'when']);
+  }
+}
+
+function assertTaskConditions(rule: RuleInfo, task: ExerciseTask, path: FieldPath): void {
+  const own = listOwnConditions(rule);
+  const todosByCondition = mapConditionsToWrite(rule, task);
+  const todos = [...todosByCondition.values()].flat();
+
+  for (const [todo, listed] of Object.entries(task.when ?? {})) {
+    for (const [position, name] of listed.entries()) {
+      const problem = `The rule '${rule.name}' has no condition of its own named`;
+      assertAmong(name, own, [...path, todo, position], problem);
+    }
+
+    if (!todos.includes(todo)) {
+      const problem = `The empty list of '${todo}' stands for the conditions of '${rule.name}' that are neither inherited nor in another list, but there are none. Remove '${todo}'.`;
+      throw new DefinitionMistake([...path, todo], problem);
+    }
+
+    if (rule.conditions.some(({ name }) => name === todo && !todosByCondition.has(name))) {
+      const problem = `Students get the condition '${todo}' of '${rule.name}' finished, so theirs needs another name. Rename it in the task.`;
+      throw new DefinitionMistake([...path, todo], problem);
+    }
   }
 }
 

@@ -156,6 +156,21 @@ const check: Shape = (value, path) => {
   )(value, path);
 };
 
+const task = fields(
+  { purpose: text },
+  {
+    when: recordOf(arrayOf(text)),
+    writes: arrayOf(text),
+    given: arrayOf(text),
+    note: text,
+    exactResults: fields({
+      function: text,
+      meaning: text,
+      bySize: arrayOf(expecting('a number', Number.isFinite)),
+    }),
+  },
+);
+
 const ruleNode = expecting(
   'a node that is made of rules, such as the result of `replacing`',
   (value) => isRecord(value) && Array.isArray(value.rules) && typeof value.edited === 'function',
@@ -164,6 +179,7 @@ const ruleNode = expecting(
 const definition = fields(
   { title: text, node: ruleNode, hints: recordOf(hint), scenarios: arrayOf(scenario) },
   {
+    tasks: recordOf(task),
     page: text,
     given: arrayOf(text),
     goals: arrayOf(goal),

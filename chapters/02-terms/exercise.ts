@@ -66,6 +66,7 @@ export const refuseStaleLeader = rule({
 });
 
 // The rule already has this code:
+//   on: 'ElectionTimeout',
 //   when: {
 //     'is not the leader': (me) => me.role !== 'leader',
 //   },
@@ -81,13 +82,14 @@ export const startElection = refine(chapter1.startElection, {
   },
 });
 
-// A candidate becomes leader and tells everyone at once.
 // The rule already has this code:
+//   on: 'any event',
 //   when: {
 //     'is a candidate': (me) => me.role === 'candidate',
 //   },
 // Your `then` replaces the earlier one.
 export const becomeLeader = refine(chapter1.becomeLeader, {
+  says: 'A candidate becomes leader and tells everyone at once.',
   then(me, event, act) {
     me.role = 'leader';
     // act.broadcast({ type: 'AppendEntries' });
@@ -98,13 +100,14 @@ export const becomeLeader = refine(chapter1.becomeLeader, {
   },
 });
 
-// The leader keeps sending heartbeats, so that no follower times out.
 // The rule already has this code:
+//   on: 'HeartbeatTimeout',
 //   when: {
 //     'is the leader': (me) => me.role === 'leader',
 //   },
 // Your `then` replaces the earlier one.
 export const sendHeartbeats = refine(chapter1.sendHeartbeats, {
+  says: 'The leader keeps sending heartbeats, so that no follower times out.',
   then(me, timeout, act) {
     // act.broadcast({ type: 'AppendEntries' });
     act.restartHeartbeatTimer();

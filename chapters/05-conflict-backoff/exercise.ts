@@ -138,6 +138,8 @@ export * from './finished.ts';
 //       A new log with the entries up to and including an index.
 //   append.entries: readonly Entry[]
 //       The entries to store, if any.
+//   append.from: NodeId
+//       The node that sent this message.
 //   append.prevLogIndex: number
 //       The index just before the entries.
 //   me.currentTerm: number

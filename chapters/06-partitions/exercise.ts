@@ -51,6 +51,7 @@ export const advanceCommitIndex = rule({
 
 // A leader now uses its election timer, too (see step-down), so restart it.
 // The rule already has this code:
+//   on: 'any event',
 //   when: {
 //     'is a candidate': (me) => me.role === 'candidate',
 //     'has votes from a majority': (me) => me.votesGranted.length >= majority(me),

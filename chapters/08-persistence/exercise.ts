@@ -30,6 +30,7 @@ const { refine } = rulesFor<Persistence>();
 export type Persistence = PreVote;
 
 // The rule already has this code:
+//   on: 'RequestVote',
 //   when: {
 //     'has not voted for another candidate this term': (me, request) =>
 //       me.votedFor === null || me.votedFor === request.from,
@@ -52,6 +53,7 @@ export const grantVote = refine(chapter4.grantVote, {
 });
 
 // The rule already has this code:
+//   on: 'any message',
 //   when: {
 //     'the message has a newer term': (me, message) => message.term > me.currentTerm,
 //   },
@@ -82,6 +84,7 @@ export const adoptNewerTerm = refine(chapter7.adoptNewerTerm, {
 });
 
 // The rule already has this code:
+//   on: 'AppendEntries',
 //   when: {
 //     'there are entries beyond the end of the log': (me, append) =>
 //       lastIndexOf(append) > me.log.lastIndex,
@@ -98,6 +101,7 @@ export const appendEntries = refine(chapter4.appendEntries, {
 });
 
 // The rule already has this code:
+//   on: 'AppendEntries',
 //   when: {
 //     'an entry conflicts with the log': (me, append) =>
 //       me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined,
@@ -115,6 +119,7 @@ export const truncateConflict = refine(chapter5.truncateConflict, {
 });
 
 // The rule already has this code:
+//   on: 'ClientRequest',
 //   when: {
 //     'is the leader': (me) => me.role === 'leader',
 //   },

@@ -114,6 +114,7 @@ export const readByLease = rule({
 });
 
 // The rule already has this code:
+//   on: 'RequestVote',
 //   when: {
 //     'has not voted for another candidate this term': (me, request) =>
 //       me.votedFor === null || me.votedFor === request.from,
@@ -187,6 +188,9 @@ export const clients = nodeFromRules<Clients>({
 export * from './finished.ts';
 
 // Besides what this file declares, you can use these (docs/api.md has more):
+//   confirmedRound(me): number
+//       The latest round that a majority has replied to, the leader itself included. 0 if there is
+//       none.
 //   execute(store, command: string): { store, result }
 //       Executes a command, and returns the new store and what the client is told.
 //   me.log.termAt(index: number): number | undefined
@@ -229,7 +233,11 @@ export * from './finished.ts';
 //       The round of the message that this is a reply to.
 //   reply.term: number
 //       The current term of the sender.
+//   request.client: string | undefined
+//       The name of the client, if it has a session.
 //   request.command: string
 //       What the state machine is to do, such as `x=1`.
 //   request.read: 'index' | 'lease' | undefined
 //       How a read may be answered without an entry in the log (thesis §6.4).
+//   request.sequence: number | undefined
+//       The client numbers its commands from 1.

@@ -176,6 +176,8 @@ export * from './finished.ts';
 //       The index of the last entry that this node has applied (Fig. 2).
 //   me.log.lastIncludedIndex: number
 //       The index of the last discarded entry (§7), or 0 if there is none.
+//   me.log.lastIncludedTerm: number
+//       The term of the last discarded entry, or 0 if there is none.
 //   me.log: Log
 //       The entries that this node has stored.
 //   me.machine: Readonly<Record<string, string>>

@@ -84,6 +84,7 @@ export const leaveJoint = rule({
 });
 
 // The rule already has this code:
+//   on: 'any event',
 //   when: {
 //     'is a candidate': (me) => me.role === 'candidate',
 //   },

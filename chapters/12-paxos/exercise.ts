@@ -54,6 +54,7 @@ export const prepare = rule({
 });
 
 // The rule already has this code:
+//   on: 'any message',
 //   when: {
 //     'the message has a newer term': (me, message) => message.term > me.currentTerm,
 //   },

@@ -24,6 +24,7 @@ import * as finished from './finished.ts';
 const { rule, refine } = rulesFor<Membership>();
 
 // The rule already has this code:
+//   on: 'ClientRequest',
 //   when: {
 //     'is the leader': (me) => me.role === 'leader',
 //     'leadership is not being transferred': (me) => me.transfer === null,
@@ -51,6 +52,7 @@ export const appendCommand = refine(chapter11.appendCommand, {
 const large: Limits = { entries: 1000, pieces: 1000 };
 
 // The rule already has this code:
+//   on: 'AppendEntriesReply',
 //   when: {
 //     'is the leader': (me) => me.role === 'leader',
 //     'the reply is from the current term': (me, reply) => reply.term === me.currentTerm,
@@ -78,6 +80,7 @@ export const catchUp = refine(chapter10.catchUp, {
 // request, so begin-read-round cannot do that. A round for reads postpones the next heartbeat, so
 // start it with the large limits, as a heartbeat does.
 // The rule already has this code:
+//   on: 'ClientRequest',
 //   when: {
 //     'the client allows a read without the log': (me, request) => request.read !== undefined,
 //     'is the leader': (me) => me.role === 'leader',

@@ -2,6 +2,8 @@
 // the student has to work out the conditions or actions by failing the attacks (scripted tests of
 // one rule). An `ExerciseTask` describes such a rule.
 
+import type { RuleInfo } from '../rules/rule.ts';
+
 /** Three levels of help with one problem. Each level gives away more than the one before. */
 export type Hint = readonly [question: string, rule: string, code: string];
 
@@ -11,7 +13,8 @@ export interface ExerciseTask {
   readonly purpose: string;
   /**
    * The conditions that the student writes. Each key is a name that gives nothing away, and its
-   * value lists the conditions of the reference rule that it replaces.
+   * value lists the conditions of the reference rule that it replaces. An empty list stands for all
+   * of the rule's own conditions that no other list has.
    */
   readonly when?: Readonly<Record<string, readonly string[]>>;
   /** The actions, such as `then`, and the chapter's functions that the student writes. */
@@ -41,4 +44,32 @@ export interface ExactResults {
   readonly meaning: string;
   /** The expected results in clusters of one node, two nodes, and so on. */
   readonly bySize: readonly number[];
+}
+
+/** Lists the names of the conditions that a rule does not inherit from the one that it refines. */
+export const listOwnConditions = ({ conditions, refines }: RuleInfo): string[] =>
+  conditions.filter((each) => !refines?.conditions.includes(each)).map(({ name }) => name);
+
+/**
+ * Maps each condition that an exercise hides to the todos that take its place. The task
+ * `when: { 'may vote': ['a', 'b'] }` maps `a` to `['may vote']`, and `b` to `[]`. Without a task,
+ * each of the rule's own conditions becomes a todo of the same name.
+ */
+export function mapConditionsToWrite(
+  rule: RuleInfo,
+  task: ExerciseTask | undefined,
+): ReadonlyMap<string, readonly string[]> {
+  const own = listOwnConditions(rule);
+  if (!task) return new Map(own.map((name) => [name, [name]]));
+
+  const lists = Object.entries(task.when ?? {});
+  const unlisted = own.filter((name) => !lists.some(([, listed]) => listed.includes(name)));
+  const todosByCondition = new Map<string, string[]>();
+  for (const [todo, listed] of lists) {
+    for (const [position, name] of (listed.length > 0 ? listed : unlisted).entries()) {
+      const todos = todosByCondition.get(name) ?? [];
+      todosByCondition.set(name, position === 0 ? [...todos, todo] : todos);
+    }
+  }
+  return todosByCondition;
 }

@@ -1,10 +1,9 @@
-// Builds the reference that comes with an exercise: the fields, actions, and functions that our
-// solution uses, each with its signature and the first sentence of its doc comment. All of it is
-// read from the source with the TypeScript compiler. A rule's functions take up to three
-// parameters: the node's state (`me`), the event, and the actions that it can take (`act`).
+// Formats the entries of the reference that comes with an exercise: fields, actions, and functions,
+// each with its signature and the first sentence of its doc comment. All of it is read from the
+// source with the TypeScript compiler. A rule's functions take up to three parameters: the node's
+// state (`me`), the event, and the actions that it can take (`act`).
 
 import ts from 'typescript';
-import { findEventParameter } from './typescript-ast.ts';
 
 export interface ApiEntry {
   /** The name as a rule would write it, with its type: `me.log.lastIndex: number`. */
@@ -13,79 +12,6 @@ export interface ApiEntry {
   readonly says: string;
   /** The file that declares the field or function. */
   readonly file: string;
-}
-
-/**
- * Lists what a rule and its helpers use. `declarations` has the helpers, and then the rule. Code
- * that `isFinished` accepts is skipped, because the student doesn't write it. `isGiven` says
- * whether a student may call a function of that name, rather than having to come up with it.
- */
-export function buildApiReference(
-  checker: ts.TypeChecker,
-  declarations: readonly ts.Statement[],
-  isGiven: (name: string) => boolean,
-  isFinished: (part: ts.Node) => boolean,
-): ApiEntry[] {
-  const entries: ApiEntry[] = [];
-  const rule = declarations.at(-1);
-  const eventName = rule && findEventParameter(rule);
-  const prefixOf = (object: ts.Node) => findPrefix(checker, object, eventName);
-  const add = (name: string, symbol: ts.Symbol | undefined, call?: ts.Node) => {
-    if (symbol) entries.push(buildEntry(checker, name, symbol, call));
-  };
-
-  const addProperty = (access: ts.PropertyAccessExpression) => {
-    const prefix = prefixOf(access.expression);
-    // `me.log.lastIndex` gets an entry, but the `me.log` inside it does not.
-    const leadsToLogMember =
-      ts.isPropertyAccessExpression(access.parent) && prefixOf(access) === 'me.log.';
-    if (!prefix || leadsToLogMember) return;
-    add(prefix + access.name.text, checker.getSymbolAtLocation(access), access.parent);
-  };
-
-  const addDestructuredField = (element: ts.BindingElement) => {
-    const pattern = element.parent;
-    const declaration = pattern.parent;
-    // The fields come from `x` in `const { term } = x`, or from the parameter in `({ term }) =>`.
-    const object = ts.isVariableDeclaration(declaration) ? declaration.initializer : declaration;
-    const prefix = object && prefixOf(object);
-    if (prefix === undefined) return;
-    const name = element.name.getText();
-    add(prefix + name, checker.getTypeAtLocation(pattern).getProperty(name));
-  };
-
-  const visit = (node: ts.Node, isInFunction: boolean): void => {
-    if (isFinished(node) || ts.isTypeNode(node)) return;
-
-    if (isInFunction && ts.isPropertyAccessExpression(node)) {
-      addProperty(node);
-    } else if (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent)) {
-      addDestructuredField(node);
-    } else if (isInFunction && ts.isIdentifier(node) && isGiven(node.text)) {
-      if (refersToTopLevel(checker, node)) add(node.text, checker.getSymbolAtLocation(node));
-    }
-    ts.forEachChild(node, (child) => visit(child, isInFunction || ts.isFunctionLike(node)));
-  };
-
-  for (const declaration of declarations) visit(declaration, false);
-  return entries;
-}
-
-/** Lists public members of a type, such as those of the log with the prefix `me.log.`. */
-export function listMemberEntries(
-  checker: ts.TypeChecker,
-  prefix: string,
-  type: ts.Type,
-  isWanted: (member: ts.Symbol) => boolean,
-): ApiEntry[] {
-  const isPublic = ({ valueDeclaration: declaration, name }: ts.Symbol) =>
-    // The compiler's names for `#field` and `[Symbol.iterator]` don't start with a letter.
-    /^[a-z]/i.test(name) &&
-    !(declaration && ts.getCombinedModifierFlags(declaration) & ts.ModifierFlags.Private);
-  return checker
-    .getPropertiesOfType(type)
-    .filter((member) => isPublic(member) && isWanted(member))
-    .map((member) => buildEntry(checker, prefix + member.name, member, undefined));
 }
 
 /** Drops duplicates, and sorts by name, functions first, so that the order gives nothing away. */
@@ -98,51 +24,12 @@ export function mergeApiEntries(entries: readonly ApiEntry[]): ApiEntry[] {
   return [...byKey].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, entry]) => entry);
 }
 
-const declarationOf = (checker: ts.TypeChecker, node: ts.Node) =>
-  checker.getSymbolAtLocation(node)?.declarations?.[0];
-
-/** True for a use of a top-level or imported name, but not of a built-in or a namespace. */
-function refersToTopLevel(checker: ts.TypeChecker, identifier: ts.Identifier): boolean {
-  const declaration = declarationOf(checker, identifier);
-  if (!declaration || declaration.getSourceFile().isDeclarationFile) return false;
-
-  const isLocal = ts.findAncestor(declaration.parent, ts.isFunctionLike) !== undefined;
-  const isFieldName = 'name' in identifier.parent && identifier.parent.name === identifier;
-  return !isLocal && !isFieldName && !ts.isNamespaceImport(declaration);
-}
-
-/**
- * Finds the prefix under which an object's fields are listed, such as `me.` or `me.log.`. There is
- * none unless the object is a log, an imported namespace, or a parameter of an outermost function.
- */
-function findPrefix(
-  checker: ts.TypeChecker,
-  object: ts.Node,
-  eventName: string | undefined,
-): string | undefined {
-  if (checker.getTypeAtLocation(object).getSymbol()?.name === 'Log') return 'me.log.';
-
-  // `object` is either a use of a name, or the declaration of a destructured parameter.
-  const declaration = ts.isIdentifier(object) ? declarationOf(checker, object) : object;
-  if (!declaration) return undefined;
-  if (ts.isNamespaceImport(declaration)) return `${declaration.name.text}.`;
-  if (!ts.isParameter(declaration)) return undefined;
-
-  const owner = declaration.parent;
-  const isInNestedFunction = ts.findAncestor(owner.parent, ts.isFunctionLike) !== undefined;
-  if (isInNestedFunction) return undefined;
-  if (ts.isIdentifier(declaration.name)) return `${declaration.name.text}.`;
-
-  // A destructured parameter has no name, so its position tells what it is.
-  const isState = owner.parameters[0] === declaration;
-  return isState ? 'me.' : `${eventName ?? 'message'}.`;
-}
-
-function buildEntry(
+/** `call` is a call of the symbol. If it sends a message, the entry shows that message's fields. */
+export function buildApiEntry(
   checker: ts.TypeChecker,
   name: string,
   symbol: ts.Symbol,
-  call: ts.Node | undefined,
+  call?: ts.Node,
 ): ApiEntry {
   const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
   const messageShape = call && formatMessageShape(call);

@@ -73,16 +73,6 @@ export function listHelperStatements(
   return collectHelpers(statement);
 }
 
-/**
- * Finds what a rule calls its event, such as `request`. That is the second parameter of its
- * functions. Returns undefined if all of them destructure or omit that parameter.
- */
-export function findEventParameter(node: ts.Node): string | undefined {
-  if (!ts.isFunctionLike(node)) return ts.forEachChild(node, findEventParameter);
-  const name = node.parameters[1]?.name;
-  return name && ts.isIdentifier(name) ? name.text : undefined;
-}
-
 export function isExported(statement: ts.Statement): boolean {
   const modifiers = ts.canHaveModifiers(statement) ? ts.getModifiers(statement) : undefined;
   return modifiers?.some(({ kind }) => kind === ts.SyntaxKind.ExportKeyword) ?? false;

@@ -3,7 +3,7 @@
 // student can understand and use each entry, and that the list doesn't give away an answer.
 
 import { gradedChapters } from '../../chapters/chapters.ts';
-import { listExerciseApiEntries } from '../../apps/generate/exercises/exercise-api.ts';
+import { listExerciseApiEntries } from '../../apps/generate/exercises/exercises.ts';
 import { listDeclaredNames, parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
 import { readPackageFile } from '../../lib/files/root.ts';
 import { exerciseFile } from '../../lib/chapter/files.ts';

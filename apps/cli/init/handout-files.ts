@@ -20,7 +20,7 @@ import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { recordScenario } from '../../../lib/chapter/scenario.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 import { buildOwnBlank } from '../../generate/exercises/own-blank.ts';
-import { formatOwnApiComment } from '../../generate/exercises/own-chapter/api-comment.ts';
+import { formatFullApiComment } from '../../generate/exercises/exercise-api.ts';
 import { readPublicDefinition } from '../../generate/exercises/own-chapter/definition.ts';
 import { ownInfoOf } from '../../generate/exercises/own-chapter/solution.ts';
 import { blameChapter } from '../../own-chapter/mistakes.ts';
@@ -40,7 +40,7 @@ export function buildHandout(chapter: Chapter): Handout {
   const { text: blank, exportedNames, sharedHelpers } = buildOwnBlank(chapter);
   const definition = readPublicDefinition(chapter, exportedNames);
   const traces = chapter.scenarios.map((scenario) => recordTraceFile(chapter, scenario));
-  const api = formatOwnApiComment(blank, relative('', resolveChapterFile(chapter, rulesFile)));
+  const api = formatFullApiComment(blank, relative('', resolveChapterFile(chapter, rulesFile)));
 
   const files = {
     [exerciseFile(chapter)]: `${blank}\n${api}\n`,

@@ -5,10 +5,9 @@
 import { posix } from 'node:path';
 import { plantedBugs } from '../../../chapters/teaching/exercises/planted-bugs.ts';
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
-import { mergeSources } from '../../../lib/exercise/merge-sources.ts';
 import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { readChapterRuleFiles } from './rule-files.ts';
+import { extractFromSolution } from './exercises.ts';
 
 /** Returns the unformatted text of bug.ts. Throws if the planted bug does not fit the rules. */
 export function generateBugHuntSource(chapter: Chapter): string {
@@ -23,11 +22,7 @@ export function generateBugHuntSource(chapter: Chapter): string {
   const solutionExports = Object.entries(solutions[chapter.name] ?? {});
   const nodeName = solutionExports.find(([, value]) => value === chapter.node)?.[0];
 
-  const files = readChapterRuleFiles(chapter);
-  const namesToOmit = files
-    .flatMap(({ text }) => listExportedNames(text))
-    .filter((name) => !shownRules.includes(name));
-  const { text } = mergeSources(files, new Set(namesToOmit));
+  const text = extractFromSolution(chapter, (name) => shownRules.includes(name));
 
   const occurrences = text.split(rightCode).length - 1;
   if (occurrences !== 1) {
@@ -47,9 +42,4 @@ import { ${nodeName} } from './${posix.basename(chapterRulesFile(chapter.name))}
 ${text.replace(rightCode, wrongCode)}
 export default replacing(${[nodeName, ...shownRules].join(', ')});
 `;
-}
-
-/** Finds `grantVote` in a line that begins with `export const grantVote`. */
-function listExportedNames(source: string): string[] {
-  return [...source.matchAll(/^export \w+ (\w+)/gm)].map(([, name = '']) => name);
 }

@@ -1,5 +1,5 @@
 // Writes the comments in a generated exercise: the instructions at the top, what a student needs to
-// know above each rule, and the API reference at the end.
+// know above each rule, and the entries of the API reference at the end.
 //
 // In some chapters, a rule has a "task", which states the rule's purpose but leaves the decisions
 // to the student. The `says` of a rule or of an API entry is its description.
@@ -40,22 +40,6 @@ export function formatExerciseHeader(
   ].join('\n');
 }
 
-/**
- * Omits the entries that `solutionFiles` declare, because the exercise has those declarations, with
- * their comments.
- */
-export function formatApiReferenceComment(
-  solutionFiles: readonly SourceText[],
-  entries: readonly ApiEntry[],
-): string[] {
-  const isInSolution = (entry: ApiEntry) =>
-    solutionFiles.some(({ file }) => entry.file.endsWith(file));
-  return [
-    '// Besides what this file declares, you can use these (docs/api.md has more):',
-    ...entries.filter((entry) => !isInSolution(entry)).map(formatApiEntry),
-  ];
-}
-
 export function formatApiEntry({ signature, says }: ApiEntry): string {
   if (says === '') return `//   ${signature}`;
 
@@ -64,42 +48,25 @@ export function formatApiEntry({ signature, says }: ApiEntry): string {
 }
 
 /**
- * Formats the comment above a rule's `code`: its description, what else the grader requires, and
- * the code that it inherits from an earlier chapter.
+ * Formats the comment above a rule: what the grader requires besides its description, and the code
+ * that it inherits from an earlier chapter.
  */
 export function formatRuleComment(
   chapter: Chapter,
-  { name, says }: RuleInfo,
-  code: string,
+  { name }: RuleInfo,
   inherited: InheritedRuleCode | undefined,
-): string {
+): string[] {
   const lines: string[] = [];
-  const codeHasDescription = code.includes('says: ');
-  if (!codeHasDescription) lines.push(wrapAsComment(says));
-
   const note = findRuleNote(chapter, name);
   if (note !== undefined) lines.push(wrapAsComment(note));
 
   if (inherited && inherited.lines.length > 0) {
     lines.push('// The rule already has this code:');
-    lines.push(...inherited.lines.map((line) => `//   ${line}`));
+    lines.push(...inherited.lines.map((line) => `//   ${line}`.trimEnd()));
   }
   if (inherited?.task !== undefined) lines.push(wrapAsComment(inherited.task));
 
-  return lines.join('\n');
-}
-
-/**
- * Explains a line of a rule that the exercise supplies ready-made. `line` is a condition's name or
- * a statement's code. Returns undefined if the line is not ready-made.
- */
-export function formatReadyMadeComment(
-  { name }: Chapter,
-  rule: RuleInfo,
-  line: string,
-): string | undefined {
-  const why = exercisePlans[name]?.readyMade?.[rule.name]?.[line];
-  return why && `// Given: ${why}`;
+  return lines;
 }
 
 /**
@@ -115,7 +82,7 @@ export function findRuleNote({ name, tasks }: Chapter, rule: string): string | u
 export function wrapAsComment(text: string, prefix = '//'): string {
   const fullLines: string[] = [];
   let line = prefix;
-  for (const word of text.split(' ')) {
+  for (const word of text.split(/\s+/)) {
     if (`${line} ${word}`.length > maxCommentColumns) {
       fullLines.push(line);
       line = prefix;

@@ -7,83 +7,66 @@
 
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { isActionName } from '../../../lib/exercise/blanks.ts';
-import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
-import type { Excerpt, InheritedRuleCode, RuleSource } from '../../../lib/exercise/rule-source.ts';
-import { actionsOf, findRuleInModule } from '../../../lib/exercise/rule-source.ts';
-import { chapterRulesFile } from '../../../lib/chapter/files.ts';
+import type { Excerpt, InheritedRuleCode } from '../../../lib/exercise/rule-source.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
-import { readPackageModule } from '../../../lib/stepper/sources.ts';
+import { findPackageRuleSource } from '../../../lib/stepper/sources.ts';
 
 const lastLine = "last: true, // If this rule fires, later rules don't see the event.";
 
-/** Maps the name of each of the chapter's refining rules to the code that the rule inherits. */
-export function collectInheritedCode(
-  chapter: Chapter,
-): Readonly<Record<string, InheritedRuleCode>> {
-  const module = readPackageModule(chapterRulesFile(chapter.name));
-  const codeByRule: Record<string, InheritedRuleCode> = {};
-
-  for (const { rule } of listRulesWithHints(chapter)) {
-    if (!rule.refines) continue;
-
-    const source = module && findRuleInModule(rule.name, module);
-    if (!source) throw new Error(`the source of ${rule.name} in ${chapter.name} was not found`);
-    codeByRule[rule.name] = buildInheritedCode(chapter, rule, source);
-  }
-  return codeByRule;
-}
-
-function buildInheritedCode(
+/** `fields` are the keys in the rule's call of `refine`. Returns undefined for a new rule. */
+export function describeInherited(
   chapter: Chapter,
   rule: RuleInfo,
-  source: RuleSource,
-): InheritedRuleCode {
-  const lines = listInheritedLines(chapter, rule, source);
+  fields: readonly string[],
+): InheritedRuleCode | undefined {
+  const earlier = rule.refines;
+  if (!earlier) return undefined;
 
-  // A rule with an entry in `chapter.tasks` comes written, except for the parts that the entry
-  // names. Without an entry, the student writes the action.
-  const exerciseTask = chapter.tasks?.[rule.name];
-  const studentWritesAction = !exerciseTask || exerciseTask.writes?.some(isActionName);
-  if (studentWritesAction) return { lines, task: describeActionToWrite(chapter, rule, source) };
+  // A rule with a task comes written, except for the parts that the task names.
+  const task = chapter.tasks?.[rule.name];
+  const toWrite = task ? fields.filter((field) => task.writes?.includes(field)) : fields;
+  const writesOnlyHelper = task && !task.when && toWrite.length === 0;
+  if (writesOnlyHelper) return { lines: [], task: undefined };
 
-  const studentWritesConditions = exerciseTask.when !== undefined;
-  if (studentWritesConditions) return { lines, task: undefined };
+  // In the blank of a secret solution, a todo doesn't start with the action that it replaces.
+  const isShown = (action: string) =>
+    !fields.includes(action) || (chapter.isSecret && toWrite.includes(action));
+  const source = findPackageRuleSource(earlier);
+  const conditions = earlier.conditions
+    .filter((condition) => rule.conditions.includes(condition))
+    .flatMap(({ name }) => formatMember(source?.conditions.get(name)))
+    .map((line) => `  ${line}`);
+  const lines = [
+    `on: '${earlier.on}',`,
+    ...(conditions.length > 0 ? ['when: {', ...conditions, '},'] : []),
+    ...(isShown('then') ? (source?.actions ?? []).flatMap(formatMember) : []),
+    ...(isShown('otherwise') ? formatMember(source?.otherwise) : []),
+    ...(rule.last && earlier.last ? [lastLine] : []),
+  ];
 
-  // The student writes only a function that the rule calls.
-  return { lines: [], task: undefined };
+  const suppliesActions = task && toWrite.length === 0;
+  return { lines, task: suppliesActions ? undefined : describeAction(chapter, rule, toWrite) };
 }
 
-function listInheritedLines(chapter: Chapter, rule: RuleInfo, source: RuleSource): string[] {
-  // Each excerpt is a member of an object literal, so it gets a comma. Comments are dropped.
-  const formatInherited = (excerpts: readonly Excerpt[]) =>
-    excerpts
-      .filter((excerpt) => isInherited(excerpt, chapter))
-      .flatMap(({ lines }) => `${lines.join('\n')},`.split('\n'))
-      .filter((line) => !line.trim().startsWith('//'));
-
-  const conditions = formatInherited([...source.conditions.values()]).map((line) => `  ${line}`);
-  const lines = conditions.length > 0 ? ['when: {', ...conditions, '},'] : [];
-  lines.push(...formatInherited(actionsOf(source)));
-  if (rule.last && rule.refines?.last) lines.push(lastLine);
-  return lines;
+/** An excerpt is a member of an object literal, so it gets a comma. Comments are dropped. */
+function formatMember(excerpt: Excerpt | undefined): string[] {
+  const lines = excerpt ? `${excerpt.lines.join('\n')},`.split('\n') : [];
+  return lines.filter((line) => !line.trim().startsWith('//'));
 }
 
-function describeActionToWrite(chapter: Chapter, rule: RuleInfo, { actions }: RuleSource): string {
-  // `actions` are all that the finished rule runs, whether they are inherited or new.
-  const inheritedActions = actions.filter((action) => isInherited(action, chapter));
-  if (inheritedActions.length === actions.length) return 'The earlier action stays.';
-  if (inheritedActions.length === 0) return 'Your `then` replaces the earlier one.';
+function describeAction(chapter: Chapter, rule: RuleInfo, toWrite: readonly string[]): string {
+  if (toWrite.includes('then')) return 'Your `then` replaces the earlier one.';
+  if (!toWrite.includes('also')) {
+    const replacesOtherwise = toWrite.includes('otherwise');
+    return replacesOtherwise
+      ? 'Your `otherwise` replaces any earlier one.'
+      : 'The earlier action stays.';
+  }
 
-  // Some actions are inherited and some are new, so the student writes an `also`.
   const instruction = '`also` runs after that, so write only what is new';
-  // An entry in `chapter.tasks` leaves it to the student to work out what is new.
+  // A task leaves it to the student to work out what is new.
   if (chapter.tasks?.[rule.name]) return `${instruction}, if anything.`;
 
   const whatIsNew = exercisePlans[chapter.name]?.adds?.[rule.name];
   return whatIsNew ? `${instruction}: ${whatIsNew}.` : `${instruction}.`;
-}
-
-function isInherited({ file }: Excerpt, chapter: Chapter): boolean {
-  return !file.startsWith(`chapters/${chapter.name}/`);
 }

@@ -1,27 +1,25 @@
-// Generates the blank of an instructor's own chapter: its solution, with a todo for each function
-// of an assigned rule. Unlike the book's solutions, this one is secret, so the blank is built from
-// an allow-list. It has no comment of the solution, and only the code that the node still needs.
-// The steps are in own-chapter/: solution.ts, blank-rule.ts, and reached-code.ts.
+// Generates the blank of a chapter that is loaded from a folder. blank.ts writes its code, once
+// own-chapter/solution.ts has checked that the solution can be blanked safely.
 
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
+import { chapterRulesFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { listImports, printImports } from '../../../lib/exercise/merge-sources.ts';
-import { isExported, listDeclaredNames } from '../../../lib/exercise/typescript-ast.ts';
+import { listDeclaredNames } from '../../../lib/exercise/typescript-ast.ts';
+import type { Blank } from './blank.ts';
+import { buildBlank } from './blank.ts';
 import { wrapAsComment } from './exercise-comments.ts';
-import type { BlankRule } from './own-chapter/blank-rule.ts';
-import { blankRule } from './own-chapter/blank-rule.ts';
-import type { ParsedFile } from './own-chapter/parsed-file.ts';
-import { printWithoutComments, refusalAt } from './own-chapter/parsed-file.ts';
-import { findReachedCode } from './own-chapter/reached-code.ts';
+import { listImportsFromSolution } from './own-chapter/definition.ts';
 import { ownInfoOf, readOwnSolution } from './own-chapter/solution.ts';
+import type { ParsedFile } from './parsed-file.ts';
+import { keyOf } from './parsed-file.ts';
+import { findContainer, findNestedContainer, isOptionalPart, listMembers } from './reached-code.ts';
 
 export interface OwnBlank {
   readonly text: string;
   /** The exports that keep their code, which leaves out the assigned rules. */
   readonly exportedNames: readonly string[];
-  /** The functions and constants that an assigned rule uses, but that the given code needs too. */
+  /** What both an answer and the given code use, such as `isFollower` or `notices.hasEntry`. */
   readonly sharedHelpers: readonly string[];
 }
 
@@ -30,42 +28,25 @@ export interface OwnBlank {
  * exercise.ts has the blank's text, and a comment on the API after it.
  */
 export function buildOwnBlank(chapter: Chapter): OwnBlank {
-  const { file, node, assigned, given } = readOwnSolution(chapter);
-  const blanks = new Map<ts.Statement, BlankRule>(
-    assigned.map(({ rule, constant }) => [constant.statement, blankRule(file, rule, constant)]),
-  );
-  const { statements, importedNames, typeQueries } = findReachedCode(
-    file,
-    [node.statement, ...blanks.keys()],
-    (statement) => blanks.get(statement)?.copied ?? [statement],
-  );
-
-  // `ReturnType<typeof helper>` needs the helper's code, although nothing in the blank runs it.
-  for (const [name, statement] of typeQueries) {
-    if (statements.has(statement)) continue;
-    throw refusalAt(
-      file,
-      name,
-      `Students get this type, and its \`typeof\` would give them the code of \`${name.text}\`, too. Write the type out.`,
-    );
-  }
-
-  const kept = file.source.statements.filter((statement) => statements.has(statement));
-  const printCopy = (statement: ts.Statement) => {
-    const note = given.includes(statement) ? "// Given: you don't have to change this rule.\n" : '';
-    return note + printWithoutComments(statement);
-  };
+  const solution = readOwnSolution(chapter);
+  const blank = buildBlank(chapter, { ...solution, namesInUse: listImportsFromSolution(chapter) });
   const paragraphs = [
     formatHeader(chapter),
-    formatImports(file, importedNames),
-    ...kept.map((statement) => blanks.get(statement)?.text ?? printCopy(statement)),
+    `${blank.imports}\nimport { todo } from 'raft-notebook/lib/exercise/todo.ts';`,
+    ...blank.declarations.values(),
   ];
+
+  // The helpers that a task names are handed over on purpose, or have become todos.
+  const inTasks = Object.values(chapter.tasks ?? {}).flatMap(({ writes = [], given = [] }) => [
+    ...writes,
+    ...given,
+  ]);
   return {
     text: `${paragraphs.join('\n\n')}\n`,
-    exportedNames: kept
-      .filter((each) => isExported(each) && !blanks.has(each))
-      .flatMap(listDeclaredNames),
-    sharedHelpers: listSharedHelpers(file, kept, [...blanks.keys()]),
+    exportedNames: blank.exportedNames,
+    sharedHelpers: listSharedHelpers(solution.file, blank).filter(
+      (name) => !inTasks.includes(name),
+    ),
   };
 }
 
@@ -73,11 +54,11 @@ function formatHeader(chapter: Chapter): string {
   const number = parseChapterNumber(chapter.name);
   const baseNumber = parseChapterNumber(ownInfoOf(chapter).base.name);
   const copy = posix.basename(chapterRulesFile(chapter.name));
-  const title = chapter.title.replace(/\s+/g, ' ');
+  const aboutTasks = chapter.tasks ? ' You may add conditions under any name.' : '';
 
   return [
     wrapAsComment(
-      `Chapter ${number}, ${title}. It builds on chapter ${baseNumber}. In exercise.ts, replace each todo with your code, and save.`,
+      `Chapter ${number}, ${chapter.title}. It builds on chapter ${baseNumber}. In exercise.ts, replace each todo with your code, and save.${aboutTasks}`,
     ),
     '//',
     `//   npx raft-notebook watch ${number}    checks each save`,
@@ -92,26 +73,39 @@ function formatHeader(chapter: Chapter): string {
   ].join('\n');
 }
 
-function formatImports(file: ParsedFile, names: ReadonlySet<string>): string {
-  const imports = file.source.statements
-    .flatMap(listImports)
-    .filter(({ localName }) => names.has(localName));
+function listSharedHelpers(file: ParsedFile, { kept, answers }: Blank): string[] {
+  const isShared = (part: ts.Node) => kept.has(part) && answers.has(part);
 
-  // A specifier such as `a /* … */ as b` may have a comment.
-  const source = ts.createSourceFile('', printImports(imports), ts.ScriptTarget.Latest, true);
-  const lines = source.statements.map(printWithoutComments);
-  return [...lines, "import { todo } from 'raft-notebook/lib/exercise/todo.ts';"].join('\n');
-}
+  // An object isn't shared as such: the given code may use one member, and an answer another.
+  const listPaths = (path: string, container: ReturnType<typeof findContainer>): string[] => {
+    const members = container ? listMembers(container) : [];
+    if (members.length === 0) return [path];
 
-function listSharedHelpers(
-  file: ParsedFile,
-  kept: readonly ts.Statement[],
-  assigned: readonly ts.Statement[],
-): string[] {
-  const { statements: used } = findReachedCode(file, assigned, (statement) => [statement]);
-  return kept
-    .filter((statement) => used.has(statement) && !assigned.includes(statement))
-    .filter((each) => !ts.isInterfaceDeclaration(each) && !ts.isTypeAliasDeclaration(each))
-    .flatMap(listDeclaredNames)
-    .filter((name) => name !== 'rule' && name !== 'refine');
+    return members.flatMap((member) => {
+      const key = keyOf(member);
+      if (key === undefined) return ts.isConstructorDeclaration(member) ? [`new ${path}`] : [path];
+      if (isOptionalPart(member) && !isShared(member)) return [];
+      return listPaths(`${path}.${key}`, findNestedContainer(file, member));
+    });
+  };
+
+  const paths = file.source.statements.filter(isShared).flatMap((statement): string[] => {
+    if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement)) return [];
+    if (ts.isClassDeclaration(statement)) return listPaths(statement.name?.text ?? '', statement);
+
+    const [declaration] = ts.isVariableStatement(statement)
+      ? statement.declarationList.declarations
+      : [];
+    if (declaration?.initializer && ts.isIdentifier(declaration.name)) {
+      return listPaths(declaration.name.text, findContainer(file, declaration.initializer));
+    }
+    if (declaration && ts.isObjectBindingPattern(declaration.name)) {
+      const elements = declaration.name.elements.filter(
+        (each) => !isOptionalPart(each) || isShared(each),
+      );
+      return elements.map(({ name }) => name.getText());
+    }
+    return listDeclaredNames(statement);
+  });
+  return [...new Set(paths)];
 }

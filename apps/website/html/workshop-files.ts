@@ -6,9 +6,11 @@
 import { posix } from 'node:path';
 import ts from 'typescript';
 import { findRuleNote } from '../../generate/exercises/exercise-comments.ts';
-import { buildReferenceRuleSource } from '../../generate/exercises/exercises.ts';
-import { collectInheritedCode } from '../../generate/exercises/inherited.ts';
-import { listExerciseApiEntries } from '../../generate/exercises/exercise-api.ts';
+import {
+  buildReferenceRuleSource,
+  collectInheritedCode,
+  listExerciseApiEntries,
+} from '../../generate/exercises/exercises.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
 import { listGradedTests } from '../../../lib/grader/score/score.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';

@@ -216,3 +216,22 @@ test('a rule that assigns nextIndex[peer] its old value returns the same state o
   t.equal(after, before);
   t.end();
 });
+
+test('refine removes a condition whose value is null, and refuses a name that the rule lacks', (t) => {
+  const renamed = refine(add, {
+    when: {
+      'the amount is positive': null,
+      'the amount is even': (me, { amount }) => amount % 2 === 0,
+    },
+  });
+
+  t.deepEqual(
+    renamed.conditions.map(({ name }) => name),
+    ['the amount is small', 'the amount is even'],
+  );
+  t.throws(
+    () => refine(add, { when: { 'is odd': null } }),
+    /add has no condition 'is odd' to remove/,
+  );
+  t.end();
+});

@@ -1,5 +1,5 @@
 // Matches the source of an own chapter's solution with the values that it exports, to find the
-// statements that declare its node and its rules. A rule is "assigned" if students write it.
+// statement that declares its node. A rule is "assigned" if students write it.
 //
 // The blank copies the code that puts the node together. So that code may only list rules by name.
 // Anything else, such as `node.edited(…)`, could hold a part of an assigned rule, and is refused.
@@ -9,42 +9,25 @@ import ts from 'typescript';
 import { chapterRulesFile } from '../../../../lib/chapter/files.ts';
 import { readChapterFile } from '../../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
-import { listGaps, toRuleIdentifier } from '../../../../lib/exercise/gaps.ts';
-import { isExported } from '../../../../lib/exercise/typescript-ast.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
-import type { ParsedFile } from './parsed-file.ts';
+import type { Solution } from '../blank.ts';
+import type { Constant, ParsedFile } from '../parsed-file.ts';
 import {
+  findConstant,
   findImportedName,
   isImported,
   keyOf,
-  listDeclarations,
+  listConstants,
   parseFile,
   refusalAt,
   unwrap,
   valueOf,
-} from './parsed-file.ts';
-
-/** A statement `const name = initializer` at the top level. */
-export interface Constant {
-  readonly name: string;
-  readonly statement: ts.VariableStatement;
-  readonly initializer: ts.Expression;
-  /** The constant's value, if it is exported. */
-  readonly value: unknown;
-}
-
-export interface OwnSolution {
-  readonly file: ParsedFile;
-  readonly node: Constant;
-  readonly assigned: readonly { readonly rule: RuleInfo; readonly constant: Constant }[];
-  /** The declarations of the rules that students get finished. */
-  readonly given: readonly ts.Statement[];
-}
+} from '../parsed-file.ts';
 
 /** Returns the facts that the loader of a folder states. */
-export function ownInfoOf({ name, folder, base, exports = {}, given = [] }: Chapter) {
+export function ownInfoOf({ name, folder, base }: Chapter) {
   if (folder === undefined || !base) throw new Error(`${name} was not loaded from a folder`);
-  return { folder, base, exports, given };
+  return { folder, base };
 }
 
 /** Parses a file in the chapter's folder. `file` is a path such as `chapters/NAME/chapter.ts`. */
@@ -54,10 +37,10 @@ export function parseChapterFile(chapter: Chapter, file: string): ParsedFile {
 }
 
 /** Throws UsageError, with the place, if the solution has a shape that can't be blanked safely. */
-export function readOwnSolution(chapter: Chapter): OwnSolution {
+export function readOwnSolution(chapter: Chapter): Solution {
   const file = parseChapterFile(chapter, chapterRulesFile(chapter.name));
   for (const statement of file.source.statements) requireDeclaration(file, statement);
-  const constants = listConstants(file, ownInfoOf(chapter).exports);
+  const constants = listConstants(file, chapter.exports);
 
   const node = constants.find(({ value }) => value === chapter.node);
   if (!node) {
@@ -68,24 +51,7 @@ export function readOwnSolution(chapter: Chapter): OwnSolution {
     );
   }
   requirePlainNode({ file, constants, rules: chapter.node.rules }, node.initializer);
-
-  const assigned = listGaps(chapter).map(({ rule }) => {
-    const constant = constants.find(({ value }) => value === rule);
-    if (constant) return { rule, constant };
-    throw refusalAt(
-      file,
-      node.statement,
-      `The assigned rule ${rule.name} is not a constant that this file exports, so it can't be blanked. Write \`export const ${toRuleIdentifier(rule.name)} = refine(…)\` or \`rule(…)\`, and list it unchanged in the node.`,
-    );
-  });
-
-  const givenRules = chapter.node.rules.filter(({ name }) =>
-    ownInfoOf(chapter).given.includes(name),
-  );
-  const given = constants
-    .filter(({ value }) => givenRules.some((rule) => rule === value))
-    .map(({ statement }) => statement);
-  return { file, node, assigned, given };
+  return { file, constants, node };
 }
 
 /** The blank lacks any other statement, and so could behave differently from the solution. */
@@ -123,29 +89,11 @@ function requireDeclaration(file: ParsedFile, statement: ts.Statement): void {
   );
 }
 
-function listConstants({ source }: ParsedFile, exports: Record<string, unknown>): Constant[] {
-  return source.statements.filter(ts.isVariableStatement).flatMap((statement) => {
-    const [declaration] = statement.declarationList.declarations;
-    if (!declaration?.initializer || !ts.isIdentifier(declaration.name)) return [];
-
-    const name = declaration.name.text;
-    const value = isExported(statement) ? exports[name] : undefined;
-    return [{ name, statement, initializer: unwrap(declaration.initializer), value }];
-  });
-}
-
 interface NodeContext {
   readonly file: ParsedFile;
   readonly constants: readonly Constant[];
   /** The rules of the chapter's node. */
   readonly rules: readonly RuleInfo[];
-}
-
-function findConstant({ file, constants }: NodeContext, name: ts.Expression): Constant | undefined {
-  if (!ts.isIdentifier(name)) return undefined;
-
-  const declarations: ts.Node[] = listDeclarations(file, name).map(({ parent }) => parent.parent);
-  return constants.find(({ statement }) => declarations.includes(statement));
 }
 
 const unknownShapeAt = ({ file }: NodeContext, node: ts.Node) =>
@@ -156,11 +104,11 @@ const unknownShapeAt = ({ file }: NodeContext, node: ts.Node) =>
   );
 
 /** Accepts an imported node, `{ init, rules }`, and what our functions derive from those. */
-function requirePlainNode(context: NodeContext, wrapped: ts.Expression): void {
+function requirePlainNode(context: NodeContext, wrapped: ts.Node): void {
   const expression = unwrap(wrapped);
   if (isImported(context.file, expression)) return;
 
-  const constant = findConstant(context, expression);
+  const constant = findConstant(context.file, context.constants, expression);
   if (constant) return requirePlainNode(context, constant.initializer);
   if (ts.isCallExpression(expression)) return requirePlainCall(context, expression);
   if (!ts.isObjectLiteralExpression(expression)) throw unknownShapeAt(context, expression);
@@ -195,9 +143,9 @@ function requirePlainCall(context: NodeContext, call: ts.CallExpression): void {
 }
 
 /** Accepts an array of named rules, and the `rules` of another node. */
-function requirePlainList(context: NodeContext, wrapped: ts.Expression): void {
+function requirePlainList(context: NodeContext, wrapped: ts.Node): void {
   const list = unwrap(wrapped);
-  const constant = findConstant(context, list);
+  const constant = findConstant(context.file, context.constants, list);
   if (constant) return requirePlainList(context, constant.initializer);
 
   if (ts.isPropertyAccessExpression(list) && list.name.text === 'rules') {
@@ -214,7 +162,7 @@ function requireListItem(context: NodeContext, item: ts.Expression): void {
 
   // A rule that a later `replacing` overrides, such as a first try, is not among the node's rules.
   // Only the first constant that holds a rule is blanked, so a second name for it won't do.
-  const constant = findConstant(context, item);
+  const constant = findConstant(context.file, context.constants, item);
   const isFirstName = context.constants.find(({ value }) => value === constant?.value) === constant;
   if (isFirstName && context.rules.some((rule) => rule === constant?.value)) return;
   throw refusalAt(

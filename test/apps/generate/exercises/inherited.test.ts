@@ -4,10 +4,10 @@
 // is an action that runs after the inherited one.
 
 import test from 'tape';
-import { collectInheritedCode } from '../../../../apps/generate/exercises/inherited.ts';
+import { collectInheritedCode } from '../../../../apps/generate/exercises/exercises.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exercisePlans } from '../../../../chapters/teaching/exercises/exercise-plans.ts';
-import { isActionName } from '../../../../lib/exercise/blanks.ts';
+import { isActionName } from '../../../../apps/generate/exercises/blank-rule.ts';
 import { listGaps } from '../../../../lib/exercise/gaps.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';

@@ -44,7 +44,7 @@ test('an assigned rule keeps its description and the names of its parts, and sho
     "    'the sender is welcome': (me, event) => todo('note-ping'),",
     "  otherwise(me, event, act) {\n    todo('note-ping');\n  },\n  last: true,",
     '//     me.hearsLeader = true;',
-    '// `also` runs after the earlier action',
+    '// `also` runs after that',
     '//   npx raft-notebook watch 22 ',
   ];
   for (const code of expected) t.ok(blank.includes(code), code);

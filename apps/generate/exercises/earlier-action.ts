@@ -2,14 +2,21 @@
 // The exercise then starts with a copy of that action, so that a student types only what is new.
 
 import ts from 'typescript';
-import { collectUsedNames } from './typescript-ast.ts';
+import { collectUsedNames, parseTypeScript } from '../../../lib/exercise/typescript-ast.ts';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
+import { findPackageRuleSource } from '../../../lib/stepper/sources.ts';
+import { listDescendants } from './parsed-file.ts';
 
-/** Finds the statements of an action, such as `then`, in a rule's declaration. */
-export function findActionBody(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
-  if (ts.isMethodDeclaration(rule)) {
-    return rule.name.getText() === name ? rule.body?.statements : undefined;
-  }
-  return ts.forEachChild(rule, (child) => findActionBody(child, name));
+/** Lists the statements that a rule's action replaces. An `also` runs after them instead. */
+function listReplacedStatements({ refines }: RuleInfo, action: string): ts.Statement[] {
+  const source = refines && findPackageRuleSource(refines);
+  if (!source || action === 'also') return [];
+
+  const excerpts = action === 'then' ? source.actions : [source.otherwise ?? []].flat();
+  return excerpts.flatMap(({ file, lines }) => {
+    const object = parseTypeScript({ file, text: `({ ${lines.join('\n')} })` });
+    return listDescendants(object).find(ts.isBlock)?.statements ?? [];
+  });
 }
 
 const normalizedCodeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
@@ -19,10 +26,8 @@ const normalizedCodeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
  * `action` is from this chapter's solution. An earlier statement that would not compile in this
  * chapter, or would mislead, is commented out.
  */
-export function copyEarlierStatements(
-  action: ts.MethodDeclaration,
-  earlier: readonly ts.Statement[],
-): string[] {
+export function copyEarlierStatements(rule: RuleInfo, action: ts.MethodDeclaration): string[] {
+  const earlier = listReplacedStatements(rule, action.name.getText());
   if (earlier.length === 0) return [];
 
   const solutionStatements = action.body?.statements.map(normalizedCodeOf) ?? [];
@@ -50,9 +55,9 @@ export function copyEarlierStatements(
     );
   };
 
-  // The split strips the four spaces by which an action's body is indented. The caller adds them.
+  // The split strips the two spaces by which an excerpt's body is indented.
   const lines = earlier.flatMap((statement) => {
-    const codeLines = statement.getText().split(/\n {0,4}/);
+    const codeLines = statement.getText().split(/\n {0,2}/);
     return isKept(statement) ? codeLines : codeLines.map((line) => `// ${line}`);
   });
 
