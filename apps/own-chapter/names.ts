@@ -185,7 +185,9 @@ function assertInheritance({ goals = [], without = [] }: ChapterDefinition, base
     assertAmong(name, inherited, ['without', position], `${base.name} has no check or goal named`);
   }
 
-  const taken = [...fixedTestNames, ...runs.map(({ script }) => script.name)];
+  // A goal may share its name with a safety run, as it does with the goal that it replaces.
+  const namedRuns = runs.filter(({ kind }) => kind !== 'safety');
+  const taken = [...fixedTestNames, ...namedRuns.map(({ script }) => script.name)];
   for (const [position, { name }] of goals.entries()) {
     if (baseGoals.includes(name) || !taken.includes(name)) continue;
 

@@ -33,6 +33,11 @@ export interface Assignment extends Chapter {
    * this names a lesson's run in which the student's node does the harm.
    */
   readonly harmScenarios?: ReadonlyMap<Property, string>;
+  /**
+   * The names of the safety runs that the solution passes, if it is not at hand to be tried. See
+   * lib/grader/judge/safety-runs.ts.
+   */
+  readonly passedSafetyRuns?: readonly string[];
   /** More runs to replay, on freshly started nodes. An act is one input, such as a crash. */
   readonly schedules?: readonly {
     readonly nodes: readonly NodeId[];

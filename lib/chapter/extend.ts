@@ -11,7 +11,7 @@ import type { Trial } from '../trials/trial.ts';
 import type { Assignment } from './assignment.ts';
 import type { Attack } from './attack.ts';
 import type { GradedRun } from './graded-run.ts';
-import { findOwnGoal, goalRun } from './graded-run.ts';
+import { findOwnGoal, goalRun, safetyRun } from './graded-run.ts';
 import type { Rubric } from './rubric.ts';
 import { rubricOf } from './rubric.ts';
 import type { Chapter, HintsByRule, Scenario } from './scenario.ts';
@@ -130,14 +130,17 @@ function extendRubric(base: Rubric, definition: ChapterDefinition): Rubric {
   const isReplaced = ({ property }: Check) =>
     checks.some((check) => check.property.name === property.name);
 
-  /** A run that counts toward a goal is dropped with that goal, or counts toward its successor. */
-  function inheritRun(run: GradedRun): GradedRun[] {
-    if (run.kind !== 'fixed' || !run.goal) return [run];
-    if (!isKept(run.goal)) return [];
+  /**
+   * A goal's runs may be the only ones with, say, seven nodes. So they outlast a goal that is
+   * dropped or replaced, and then test only safety. Extra runs count toward a goal's successor.
+   */
+  function inheritRun(run: GradedRun): GradedRun {
+    if (run.kind !== 'fixed' || !run.goal) return run;
+    if (!isKept(run.goal)) return safetyRun(run.script);
 
     const successor = goals.find(({ name }) => name === run.goal?.name);
-    if (!successor) return [run];
-    return findOwnGoal(run) ? [] : [{ ...run, goal: successor }];
+    if (!successor) return run;
+    return findOwnGoal(run) ? safetyRun(run.script) : { ...run, goal: successor };
   }
 
   const inherited = {
@@ -145,7 +148,7 @@ function extendRubric(base: Rubric, definition: ChapterDefinition): Rubric {
     messages: base.messages,
     checks: base.checks.filter((check) => isKept(check.property) && !isReplaced(check)),
     requirements: base.requirements,
-    runs: base.runs.flatMap(inheritRun),
+    runs: base.runs.map(inheritRun),
   };
   return rubricOf([{ runs: goals.map(goalRun) }, inherited, { checks }], {
     idea: goals.length > 0 ? goals.slice(0, 1) : base.idea.filter(isKept),

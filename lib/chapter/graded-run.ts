@@ -3,9 +3,10 @@
 // property that must hold at every step. A goal is something that the cluster must get done in
 // time, such as electing a leader. lib/grader/judge/run-policies.ts has the details of each kind.
 
+import type { Property } from '../checks/property.ts';
 import type { ShortRun, SmallCases, Trial } from '../trials/trial.ts';
 
-export type GradedRun = FixedRun | SmallRun | HeavyRun;
+export type GradedRun = FixedRun | SmallRun | SafetyRun | HeavyRun;
 
 /** Every check counts, and so does an exception or a missed deadline. */
 interface FixedRun {
@@ -20,6 +21,13 @@ interface FixedRun {
 interface SmallRun {
   readonly kind: 'small';
   readonly script: SmallCases;
+}
+
+interface SafetyRun {
+  readonly kind: 'safety';
+  readonly script: ShortRun;
+  /** Properties that a correct node may violate in this script. */
+  readonly unchecked: readonly Property[];
 }
 
 interface HeavyRun {
@@ -46,6 +54,16 @@ export const extraRun = (script: ShortRun, goal?: Trial): GradedRun => ({
 
 /** Checks only safety, in all cases of a kind, smallest first. */
 export const smallRun = (script: SmallCases): GradedRun => ({ kind: 'small', script });
+
+/**
+ * Checks only safety, and only with the seeds for which the chapter's solution is safe, because a
+ * variant of Raft may not fit the script.
+ */
+export const safetyRun = (script: ShortRun, unchecked: readonly Property[] = []): GradedRun => ({
+  kind: 'safety',
+  script,
+  unchecked,
+});
 
 /** Checks only safety, because the script has more load than a node is required to handle. */
 export const heavyRun = (script: ShortRun): GradedRun => ({ kind: 'heavy', script });

@@ -72,11 +72,14 @@ export function rubricOf(
 }
 
 /**
- * Of several scripts with the same name, only the first is kept. So features may share a script,
- * and a goal in `idea` replaces a feature's version of it.
+ * Of several runs of one kind whose scripts have the same name, only the first is kept. So features
+ * may share a script, and a goal in `idea` replaces a feature's version of it.
  */
-const dropRepeatedScripts = (runs: readonly GradedRun[]): GradedRun[] =>
-  runs.filter((run) => run === runs.find(({ script }) => script.name === run.script.name));
+function dropRepeatedScripts(runs: readonly GradedRun[]): GradedRun[] {
+  const findFirstLike = ({ kind, script }: GradedRun) =>
+    runs.find((other) => other.kind === kind && other.script.name === script.name);
+  return runs.filter((run) => run === findFirstLike(run));
+}
 
 /** Lists the safety properties that apply to every node, and so have no `appliesTo` filter. */
 export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>

@@ -13,11 +13,15 @@ import { staleRead, wrongAnswer } from '../../../lib/checks/harms.ts';
 import { readsAreConfirmed, waitingReadsAreRefused } from '../../../lib/checks/properties/read.ts';
 import { difference, guarantee, unsafe } from '../../../lib/checks/stakes.ts';
 import { finishesAtOnce } from '../../../lib/checks/properties/advisory.ts';
-import { extraRun, fixedRun, goalRun } from '../../../lib/chapter/graded-run.ts';
+import { extraRun, fixedRun, goalRun, safetyRun } from '../../../lib/chapter/graded-run.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { exactlyOnce, clientRetries } from '../../../lib/trials/liveness/clients.ts';
-import { readsAtOldLeader, usesLeases } from '../../../lib/trials/safety/stale-reads.ts';
+import {
+  readsAtFollowers,
+  readsAtOldLeader,
+  usesLeases,
+} from '../../../lib/trials/safety/stale-reads.ts';
 import { earlyVotes } from '../../../lib/trials/safety/early-votes.ts';
 import { readsAfterRestart } from '../../../lib/trials/safety/interrupted-reads.ts';
 import { readsAfterElection } from '../../../lib/trials/safety/reads-after-election.ts';
@@ -48,6 +52,9 @@ export const sessions: Feature = {
     fixedRun(readsAtOldLeader),
     fixedRun(readsAfterRestart),
     extraRun(earlyVotes),
+    // A follower may pass on its leader's answer without having applied anything. So here, what the
+    // client sees is checked, and not how the follower got it.
+    safetyRun(readsAtFollowers, [readsAreFresh, readsAreConfirmed]),
   ],
 };
 

@@ -2,7 +2,17 @@
 // of them throws, nobody knows what the student's node has earned, so that must not become a grade.
 
 /** An exception in the `chapter.ts` of an instructor's own chapter. */
-export class ChapterCodeError extends Error {}
+export class ChapterCodeError extends Error {
+  /** The line that throws, such as `21-witness/chapter.ts:40`. */
+  readonly place: string;
+
+  constructor(place: string, { message }: Error) {
+    super(
+      `${place}: The chapter's own code throws, so there is no grade: ${message.replace(/\.$/, '')}. The chapter's author has to correct that line. To fail a node, a goal calls \`missGoal\`, and an attack calls \`beaten\` or \`failsJob\`.`,
+    );
+    this.place = place;
+  }
+}
 
 /** Matches the place in a stack frame such as `at play (/course/21-witness/chapter.ts:40:7)`. */
 const chapterPlacePattern = /[\\/]([2-9]\d-[^\\/]+[\\/]chapter\.ts:\d+)/;
@@ -26,9 +36,5 @@ export function rethrowIfFromChapter(error: unknown): void {
       ?.split('\n') ?? [];
   const thrower = frames.find((line) => /^\s+at /.test(line) && !builtInFramePattern.test(line));
   const place = chapterPlacePattern.exec(thrower ?? '')?.[1];
-  if (place === undefined) return;
-
-  throw new ChapterCodeError(
-    `${place}: The chapter's own code throws, so there is no grade: ${error.message.replace(/\.$/, '')}. The chapter's author has to correct that line. To fail a node, a goal calls \`missGoal\`, and an attack calls \`beaten\` or \`failsJob\`.`,
-  );
+  if (place !== undefined) throw new ChapterCodeError(place, error);
 }

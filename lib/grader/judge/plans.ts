@@ -3,6 +3,7 @@
 // scenarios of its lessons. Nearly all plans are the same for every seed of the grading, so that a
 // mistake always costs the same points.
 
+import type { Property } from '../../checks/property.ts';
 import type { Start } from '../../cluster/cluster.ts';
 import { randomFrom } from '../../cluster/random.ts';
 import { Run } from '../../cluster/run.ts';
@@ -18,6 +19,8 @@ import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 import { publicNodeOf } from './reference.ts';
+import { runPolicies } from './run-policies.ts';
+import { planSafetyRuns } from './safety-runs.ts';
 
 /**
  * run-policies.ts says what counts in each kind of run. Besides the rubric's kinds, there are
@@ -38,6 +41,8 @@ export interface Plan {
   readonly goal?: Trial;
   /** Whether the run is played after the other fixed runs, and left out of a smoke test. */
   readonly isExtra?: true;
+  /** Properties that a correct node may violate in this run. */
+  readonly unchecked?: readonly Property[];
   /** The plan's position in the result of `planRuns`, if only some plans were picked. */
   readonly place?: number;
 }
@@ -54,10 +59,12 @@ export function planRuns(assignment: Assignment, seed: number): Plan[] {
     }
   }
 
-  // A node may use up its limits in the heavy runs, so nothing else can come after them.
+  // A node may use up its limits in the last runs, so no others can come after them.
+  const isLast = ({ kind }: Plan) => runPolicies[kind].isLast;
   return [
-    ...plans.filter(({ kind, isExtra }) => !isExtra && kind !== 'heavy'),
+    ...plans.filter((plan) => !plan.isExtra && !isLast(plan)),
     ...plans.filter(({ isExtra }) => isExtra),
+    ...plans.filter(({ kind }) => kind === 'safety'),
     ...plans.filter(({ kind }) => kind === 'heavy'),
   ];
 }
@@ -78,7 +85,7 @@ function isSameRun(first: Plan, second: Plan, defaultAbilities: Abilities): bool
 
 /** Lists an assignment's plans, without those of the assignments that it includes. */
 function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
-  const { runs } = assignment.rubric;
+  const runs = assignment.rubric.runs.filter(({ kind }) => kind !== 'safety');
   const smallRuns = runs.filter(({ kind }) => kind === 'small');
   const goalRuns = runs.filter(findOwnGoal);
   const otherRuns = runs.filter((run) => !smallRuns.includes(run) && !goalRuns.includes(run));
@@ -106,6 +113,7 @@ function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
     ...(assignment.schedules ?? []).map((schedule) => planReplay('found-by-search', schedule)),
     ...otherRuns.flatMap(planEachSeed),
     ...drawnPlans,
+    ...planSafetyRuns(assignment),
   ];
 }
 

@@ -57,6 +57,9 @@ export interface PlayPlanOptions {
   readonly maxThrows: number;
 }
 
+/** Names a run by its script and its seed, as in `steady-leader 3`. */
+export const nameOfRun = ({ script, seed }: Plan): string => `${script.name} ${seed}`;
+
 export function playPlan(
   plan: Plan,
   node: RaftNode,
@@ -74,9 +77,13 @@ export function playPlan(
   return { acts, broken, held, isComplete, throws: 0 };
 }
 
-/** Selects the checks that count in this kind of run. */
-export const selectChecksForPlan = ({ kind }: Plan, checks: readonly Check[]): readonly Check[] =>
-  runPolicies[kind].checks === 'all' ? checks : checks.filter(isAboutSafety);
+/** Selects the checks that count in this run. */
+export function selectChecksForPlan(plan: Plan, checks: readonly Check[]): readonly Check[] {
+  if (runPolicies[plan.kind].checks === 'all') return checks;
+  return checks.filter(
+    (check) => isAboutSafety(check) && !plan.unchecked?.includes(check.property),
+  );
+}
 
 /**
  * Whether a run adds nothing to a verdict, apart from its broken checks. More is asked of a `small`

@@ -28,12 +28,14 @@ interface RunPolicy {
 
 /**
  * `small` runs enumerate small cases, `fixed` runs are the same for everybody, `drawn` runs depend
- * on the grading's seed, and `heavy` runs have more load than is required.
+ * on the grading's seed, `safety` runs count only if the solution passes them (safety-runs.ts), and
+ * `heavy` runs have more load than is required.
  */
 export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
   small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
   fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },
   drawn: { checks: 'safety', failedStep: 'ignored', afterLimit: 'played', isLast: false },
+  safety: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
   heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
 };
 
