@@ -82,7 +82,7 @@ export function assessNode(
   // submission that runs in the sandbox or as a process.)
   const hasTimedOut = node instanceof JsonNode && node.wasTooSlow && verdict.contract !== undefined;
 
-  const wasAttacked = attacks.length > 0 || (isFullGrading && canBeAttacked(node));
+  const wasAttacked = attacks.length > 0 || (isFullGrading && canBeAttacked(assignment, node));
   const judged = { ...options, assignment, node, verdict, wasAttacked, outcomes: attacks };
   const isUnfinished = listUnwrittenRules(judged).length > 0;
 

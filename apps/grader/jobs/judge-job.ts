@@ -185,7 +185,7 @@ async function gradeProcess(
   const node = await loadSubmittedNode(program);
   try {
     const runner = createProcessRunner(node, program, base.job.copyForHidden);
-    const { results, passed } = await runSmokeTestAndRubric({ ...base, runner }, notify);
+    const { results, passed } = await runPhases({ ...base, runner }, notify);
     // A program may catch the error of a write, and then give a wrong answer.
     if (results.some(({ status }) => status === 'failed')) throwIfDiskIsFull(program);
 
@@ -215,18 +215,17 @@ async function gradeScript(
   // `pulse` is the watchdog that notices an endless step. Passing it to a runner also permits that
   // runner to run the script outside the sandbox.
   const pulse = job.skipsSandbox ? base.pulse : undefined;
-  const loaded = { ...base, source, runner: await createScriptRunner(submitted, { pulse }) };
-
-  // First come the attacks, scripted tests of single rules.
-  const attacked = await playAttacks(loaded);
-  if (job.isMutant) return { results: await judgeMutant({ ...loaded, attacked }) };
-  if (attacked?.shown.length) notify({ attacks: attacked.shown });
-  const { results, passed } = await runSmokeTestAndRubric({ ...loaded, attacked }, notify);
-  return { results, passed };
+  const runner = await createScriptRunner(submitted, { pulse });
+  return runPhases({ ...base, source, runner }, notify);
 }
 
-async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {
-  const { job, attacked, runner, source } = context;
+async function runPhases(context: JudgingContext, notify: Notify) {
+  const { job, runner, source } = context;
+
+  // First come the attacks, scripted tests of single rules.
+  const attacked = await playAttacks(context);
+  if (job.isMutant) return { results: await judgeMutant({ ...context, attacked }), passed: [] };
+  if (attacked?.shown.length) notify({ attacks: attacked.shown });
 
   // The `tells…` flags say what the caller wants to hear early. A smoke test is a few quick runs.
   // A script's smoke test reports a crash about as fast as the notifier would, and loading the
@@ -236,7 +235,7 @@ async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {
     job.tellsCrash && !hasFastSmokeTest
       ? createFirstCrashNotifier(await runner.traced(), source, (crash) => notify({ crash }))
       : undefined;
-  const judging = { ...context, onThrow };
+  const judging = { ...context, attacked, onThrow };
 
   // A student who is shown a failed attack already has quick feedback.
   const showsLostAttack = chooseLossToShow(attacked?.shown ?? [])?.problem !== undefined;

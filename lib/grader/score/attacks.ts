@@ -12,7 +12,7 @@ import type { AttackOutcome } from '../judge/attacks.ts';
 export type AttackDecision = 'passed' | 'lost' | 'waitsForTodo' | 'waitsForSafety';
 
 /**
- * `outcome` is undefined if the attack was not played, as for a node in another language. An
+ * `outcome` is undefined if the attack was not played, as on a program that it doesn't bind. An
  * unfinished exercise never counts as one that `passesSafety`.
  */
 export function decideAttack(
