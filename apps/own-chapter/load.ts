@@ -30,6 +30,7 @@ import { blameChapter, DefinitionMistake, mistakeAt } from './mistakes.ts';
 import { runDefinitionFile, runRulesFile } from './modules.ts';
 import { assertNames } from './names.ts';
 import { rehearseScenarios } from './rehearse.ts';
+import { readPassedSafetyRuns } from './safety-run-list.ts';
 import { assertShape } from './shape.ts';
 
 export { isOwnChapterFolder };
@@ -79,7 +80,8 @@ function readChapter(folder: string): Assignment {
     const node = withRulesFrom(definition.node, base.node, Object.keys(definition.hints));
     const readBlank = () => rulesText.slice(handoutMarker.length).trimStart();
     const recorded = (scenario: Scenario) => readRecordedRun(folder, scenario);
-    const files = { folder, exports, readBlank, recorded };
+    const passedSafetyRuns = readPassedSafetyRuns(folder);
+    const files = { folder, exports, readBlank, recorded, passedSafetyRuns };
     return extendChapter(base, name, { ...definition, node }, files);
   }
 

@@ -80,7 +80,7 @@ export function extendChapter(
   base: Assignment,
   name: string,
   definition: ChapterDefinition,
-  files: Pick<Chapter, 'folder' | 'exports' | 'readBlank' | 'recorded'>,
+  files: Pick<Assignment, 'folder' | 'exports' | 'readBlank' | 'recorded' | 'passedSafetyRuns'>,
 ): Assignment {
   const { title, node, hints, tasks, page, attacks = [], given = [] } = definition;
   const scenarios = definition.scenarios.map((scenario): Scenario => ({

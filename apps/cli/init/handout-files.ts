@@ -24,6 +24,7 @@ import { formatFullApiComment } from '../../generate/exercises/exercise-api.ts';
 import { readPublicDefinition } from '../../generate/exercises/own-chapter/definition.ts';
 import { ownInfoOf } from '../../generate/exercises/own-chapter/solution.ts';
 import { blameChapter } from '../../own-chapter/mistakes.ts';
+import { buildSafetyRunList } from '../../own-chapter/safety-run-list.ts';
 import { vendorFolder } from './package-source.ts';
 import type { ProjectFiles } from './project-files.ts';
 
@@ -47,6 +48,7 @@ export function buildHandout(chapter: Chapter): Handout {
     [rulesFile]: `${handoutMarker}\n\n${blank}`,
     [`${folder}/${definitionFileName}`]: definition,
     ...Object.fromEntries(traces.map(({ name, text }) => [`${folder}/traces/${name}`, text])),
+    ...buildSafetyRunList(chapter, folder),
     'README.md': formatReadme(chapter),
   };
   return { files, sharedHelpers };

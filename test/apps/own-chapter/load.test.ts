@@ -90,15 +90,21 @@ test('a goal with an inherited name replaces that goal, also in the runs that co
     .map(({ goal }) => goal.title);
   t.deepEqual([...new Set(titles)], ['Commits with a witness']);
   t.equal(rubric.goals.length, base.rubric.goals.length);
+
+  const formerGoal = base.rubric.goals.find(({ name }) => name === 'steady-leader');
+  t.equal(rubric.runs.find(({ script }) => script === formerGoal)?.kind, 'safety');
   t.end();
 });
 
-test('a goal in `without` is gone, with the runs that count toward it', (t) => {
+test('a goal in `without` is gone, and the runs that counted toward it test only safety', (t) => {
   const { rubric } = loadEdited(t, "'Log Matching',", "'Log Matching', 'steady-leader',");
 
   const countsTowardIt = ({ goal }) => goal?.name === 'steady-leader';
-  t.ok(base.rubric.runs.some(countsTowardIt));
+  const scriptsOf = (runs) => runs.map(({ script }) => script.name);
+  const formerScripts = scriptsOf(base.rubric.runs.filter(countsTowardIt));
+  t.ok(formerScripts.length > 1);
   t.notOk(rubric.runs.some(countsTowardIt));
+  t.deepEqual(scriptsOf(rubric.runs.filter(({ kind }) => kind === 'safety')), formerScripts);
   t.end();
 });
 
