@@ -14,6 +14,7 @@ import { paxosBugs } from './paxos.ts';
 import { persistence } from './persistence.ts';
 import { plain } from './plain.ts';
 import { preVote } from './pre-vote.ts';
+import { followerReads } from './follower-reads.ts';
 import { reads } from './reads.ts';
 import { replication } from './replication.ts';
 import { roles } from './roles.ts';
@@ -38,6 +39,7 @@ export const bugs: readonly Bug[] = [
   ...paxosBugs,
   ...sessions,
   ...reads,
+  ...followerReads,
   ...snapshots,
   ...members,
   ...majorities,

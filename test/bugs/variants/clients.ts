@@ -7,6 +7,7 @@ import * as chapter9 from '../../../chapters/09-clients/clients.ts';
 import type { Clients } from '../../../chapters/09-clients/state.ts';
 import { confirmedRound, startRound, whose } from '../../../chapters/09-clients/state.ts';
 import type { Variant } from '../bug.ts';
+import { followerAnswers, followerRelays } from '../follower-reads.ts';
 import { inChapter9 } from '../in-chapter.ts';
 
 const { rule, refine } = rulesFor<Clients>();
@@ -133,5 +134,19 @@ export const clients: readonly Variant[] = [
       }),
       { before: 'append-command' },
     ),
+  },
+  {
+    name: 'follower-reads-by-index',
+    chapter,
+    allowed: "A follower answers a read once it has applied its leader's read index.",
+    origin: 'thesis §6.4',
+    node: followerAnswers,
+  },
+  {
+    name: 'follower-reads-relayed',
+    chapter,
+    allowed: 'A follower forwards a read to its leader, and passes on the result.',
+    origin: 'thesis §6.2',
+    node: followerRelays,
   },
 ];

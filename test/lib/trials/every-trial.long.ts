@@ -87,6 +87,7 @@ const failedBy = {
   'far-behind': inZoo('commits-beyond-a-batch'),
   'reads-after-election': inZoo('read-before-term-commit'),
   'reads-at-old-leader': inZoo('read-at-once'),
+  'reads-at-followers': inZoo('follower-reads-unconfirmed'),
   'reads-after-restart': inZoo('only-node-reads-before-it-leads'),
   'early-votes': inZoo('lease-outlasts-an-old-timer'),
   'late-snapshots': inZoo('older-snapshot-installed'),
