@@ -44,7 +44,7 @@ const askLeader = rule({
   },
   then(me, request, act) {
     const read = { command: request.command, ...whose(request) };
-    act.send(me.leaderId, { type: 'AskToRead', term: me.currentTerm, read });
+    if (me.leaderId) act.send(me.leaderId, { type: 'AskToRead', term: me.currentTerm, read });
   },
   last: true,
 });

@@ -1,5 +1,5 @@
-// A safety run is one in which only unsafe behavior counts, and which may not fit a variant of Raft:
-// a run of a goal that the variant has dropped or replaced, or one that reads at followers. If the
+// In a safety run, only unsafe behavior counts. It is a run of a goal that a variant of Raft has
+// dropped or replaced, or one that reads at followers. Either may not fit the variant. So if the
 // chapter's solution fails such a run, the run is "excused", and no student's node has to play it.
 //
 // These runs don't depend on the grading's seed. So a handout, which lacks the solution, can list
@@ -62,8 +62,7 @@ function findSolutionProblem({ node, rubric }: Assignment, plan: Plan): string |
     return stopped && `The run cannot continue: ${stopped.message}`;
   } catch (error) {
     // The author's checks may never have met, say, a cluster of this size.
-    if (error instanceof ChapterCodeError)
-      return `The chapter's own code throws at ${error.place}.`;
-    throw error;
+    if (!(error instanceof ChapterCodeError)) throw error;
+    return `The chapter's own code throws at ${error.place}.`;
   }
 }

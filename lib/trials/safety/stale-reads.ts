@@ -119,8 +119,9 @@ function withholdEntries(run: Run, follower: NodeId, forMs: number): void {
     const withheld = cluster.inFlight.filter(
       ({ message }) => message.to === follower && message.type === 'AppendEntries',
     );
-    for (const envelope of withheld)
+    for (const envelope of withheld) {
       run.act({ type: 'drop', message: cluster.addressOf(envelope) });
+    }
     run.runFor(1);
   }
 }
