@@ -420,8 +420,9 @@ async function gradeSolution(
   process.stdout.write(outcome.text);
   const { describeSurvivors } = await import('../../grader/self-check/surviving-mutants.ts');
   let text = '';
-  for (const chapter of mutated)
+  for (const chapter of mutated) {
     text += await describeSurvivors(chapter, { course, workers, seed });
+  }
   return { ...outcome, text };
 }
 

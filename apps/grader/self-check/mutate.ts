@@ -27,7 +27,7 @@ const shiftedComparisons: Readonly<Record<string, readonly string[]>> = {
 
 const printer = ts.createPrinter({ removeComments: true });
 
-/** Gives the same text for code in a solution and for its copy in the blank, which is reformatted. */
+/** Gives the same text for a solution's code and for its reformatted copy in the blank. */
 const print = (node: ts.Node) =>
   printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile());
 
@@ -74,10 +74,12 @@ function makeConstant(node: ts.Node): Edit[] {
  */
 function shiftComparison(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || ts.isStringLiteral(node.right)) return [];
-  const [left, right] = [node.left.getText(), node.right.getText()];
-  if (right === 'null' || right === 'undefined') return [];
+  if (['null', 'undefined'].includes(node.right.getText())) return [];
+
+  const orZero = (side: ts.Node) =>
+    ts.isNumericLiteral(side) ? side.getText() : `(${side.getText()} ?? 0)`;
   return (shiftedComparisons[operatorOf(node)] ?? []).map((operator) => ({
-    code: `(${left} ?? 0) ${operator} (${right} ?? 0)`,
+    code: `${orZero(node.left)} ${operator} ${orZero(node.right)}`,
     label: operator,
   }));
 }

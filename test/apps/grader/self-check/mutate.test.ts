@@ -58,11 +58,14 @@ test('a statement that is written twice has a mutant for each place', (t) => {
 });
 
 // The compiler refuses `<` on a value that may be undefined, so a student would add `?? 0`, too.
-test('a mutant that shifts a comparison adds ?? 0 to both sides', (t) => {
+test('a mutant that shifts a comparison adds ?? 0 to each side that is not a number', (t) => {
   const mutants = mutateAnswer(exercise, ruleWith('termAt(i) !== term', ''));
 
   const shifted = ruleWith('(termAt(i) ?? 0) < (term ?? 0)', '');
   t.equal(mutants.get('vote.when: termAt(i) !== term → <'), shifted);
+
+  const withNumber = mutateAnswer(exercise, ruleWith('a > 3', ''));
+  t.equal(withNumber.get('vote.when: a > 3 → >='), ruleWith('(a ?? 0) >= 3', ''));
   t.end();
 });
 
