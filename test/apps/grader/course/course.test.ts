@@ -260,6 +260,7 @@ const faultyBodies = [
   ['try { start().leader(); } catch {}', /passes even on a node that throws/],
   ['start(); setTimeout(() => t.pass(), 20)', /after it had ended/],
   ['start().runFor(10, { loss: 1 })', /has no option 'loss'/],
+  ["start().request('A', 'x?', { read: 'lease' })", /takes no third argument/],
   ['const run = start(); t.throws(() => run.runFor(10, { loss: 1 }))', /has no option 'loss'/],
 ];
 
