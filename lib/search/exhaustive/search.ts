@@ -17,7 +17,8 @@ import { StateSpace } from './state-space.ts';
 import { AsymmetryError } from './symmetry.ts';
 import { Ints, TupleTable } from './tables.ts';
 
-const statesPerReport = 4096;
+/** With three nodes, which can be renamed in six ways, this is a report every 4,096 states. */
+const renamingsPerReport = 6 * 4096;
 
 /** Yields its progress now and then. Call `next(true)` to stop the search. */
 export function* searchExhaustively(
@@ -68,6 +69,14 @@ class Search implements StateSpaceVisitor {
   *run(): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
     const { limit = Infinity, bounds } = this.problem;
     const { states, state } = this;
+
+    // A state is compared with each way to rename its nodes: 5,040 of them for seven nodes.
+    const renamings = this.problem.nodes.reduce(
+      (product, _, position) => product * (position + 1),
+      1,
+    );
+    const statesPerReport = Math.ceil(renamingsPerReport / renamings);
+
     while (this.currentId < states.count && !this.counterexample) {
       if (this.currentId === this.nextLevelId) {
         this.depth += 1;
