@@ -9,6 +9,7 @@ const logWithTerms = (...terms: number[]) => terms.map((term) => ({ term, comman
 
 export default chapterAfter(6, {
   title: 'Commit notices',
+  page: 'README.md',
   node: commitNotice,
   hints: {
     'announce-commit': [

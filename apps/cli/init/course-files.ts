@@ -8,6 +8,7 @@ import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { courseSettingsFile } from '../../grader/course/course.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
 import { buildAllowScripts } from './package-source.ts';
+import { exampleFolder } from './public-example.ts';
 
 const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
@@ -29,9 +30,8 @@ const exampleChapter = '20-commit-notice';
 
 /** The chapter needs no entry in the course's settings or points, so they don't depend on it. */
 function readExampleChapter(): Record<string, string> {
-  const files = ['chapter.ts', 'commit-notice.ts', 'course.ts'].map(
-    (name) =>
-      [`${exampleChapter}/${name}`, readPackageFile(`starters/own-chapter/${name}`)] as const,
+  const files = ['README.md', 'chapter.ts', 'commit-notice.ts', 'course.ts'].map(
+    (name) => [`${exampleChapter}/${name}`, readPackageFile(`${exampleFolder}/${name}`)] as const,
   );
   return Object.fromEntries(files);
 }

@@ -1,5 +1,5 @@
 // The files that students get of an instructor's own chapter. They are chosen by a list, and not by
-// what to leave out, so course.ts and any notes in the chapter's folder stay behind.
+// what to leave out, so course.ts and any other notes in the chapter's folder stay behind.
 //
 // A handout has none of the book's exercises. A solved one would replace our rules under the
 // student's node, and would be one more file for the student and the grader to tell apart.
@@ -25,11 +25,14 @@ import { readPublicDefinition } from '../../generate/exercises/own-chapter/defin
 import { ownInfoOf } from '../../generate/exercises/own-chapter/solution.ts';
 import { blameChapter } from '../../own-chapter/mistakes.ts';
 import { buildSafetyRunList } from '../../own-chapter/safety-run-list.ts';
+import type { AssignmentPage } from './assignment-page.ts';
+import { readAssignmentPage } from './assignment-page.ts';
 import { vendorFolder } from './package-source.ts';
 import type { ProjectFiles } from './project-files.ts';
 
 export interface Handout {
   readonly files: ProjectFiles;
+  readonly page: AssignmentPage | undefined;
   /** The helpers of assigned rules that students get, because the given code needs them too. */
   readonly sharedHelpers: readonly string[];
 }
@@ -43,7 +46,14 @@ export function buildHandout(chapter: Chapter): Handout {
   const traces = chapter.scenarios.map((scenario) => recordTraceFile(chapter, scenario));
   const api = formatFullApiComment(blank, relative('', resolveChapterFile(chapter, rulesFile)));
 
+  const page =
+    chapter.page === undefined
+      ? undefined
+      : readAssignmentPage(resolveChapterFile(chapter, folder), chapter.page);
+  const pageFiles = [...(page?.files ?? [])];
+
   const files = {
+    ...Object.fromEntries(pageFiles.map(([path, content]) => [`${folder}/${path}`, content])),
     [exerciseFile(chapter)]: `${blank}\n${api}\n`,
     [rulesFile]: `${handoutMarker}\n\n${blank}`,
     [`${folder}/${definitionFileName}`]: definition,
@@ -51,7 +61,7 @@ export function buildHandout(chapter: Chapter): Handout {
     ...buildSafetyRunList(chapter, folder),
     'README.md': formatReadme(chapter),
   };
-  return { files, sharedHelpers };
+  return { files, page, sharedHelpers };
 }
 
 function recordTraceFile(chapter: Chapter, scenario: Scenario) {
@@ -72,11 +82,13 @@ function formatReadme(chapter: Chapter): string {
   const { base } = ownInfoOf(chapter);
   const baseNumber = parseChapterNumber(base.name);
   const blankCopy = posix.basename(chapterRulesFile(chapter.name));
+  const page = chapter.page && posix.join(posix.dirname(exerciseFile(chapter)), chapter.page);
+  const pageLine = page ? `First, read [the assignment](<${page}>).\n` : '';
 
   return `# Chapter ${number}: ${chapter.title}
 
 This exercise is a variant of Raft that builds on chapter ${baseNumber} of the Raft notebook.
-Open \`${exerciseFile(chapter)}\`, and replace each \`todo\` with your code. The end of that file lists what a rule can use.
+${pageLine}Open \`${exerciseFile(chapter)}\`, and replace each \`todo\` with your code. The end of that file lists what a rule can use.
 Your rules run among those of chapter ${baseNumber}, which \`node_modules/raft-notebook/traces/${base.name}/protocol.md\` lists in order.
 
 | command | what it does |

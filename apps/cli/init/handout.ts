@@ -14,6 +14,7 @@ import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { assertChapterIsSound } from '../../grader/self-check/self-check.ts';
 import { loadOwnChapter } from '../../own-chapter/load.ts';
+import type { Handout } from './handout-files.ts';
 import { buildHandout } from './handout-files.ts';
 import {
   buildNpmrcFiles,
@@ -23,6 +24,7 @@ import {
   vendorFolder,
 } from './package-source.ts';
 import { buildSupportFiles, writeMissingFiles } from './project-files.ts';
+import { exampleFolder, listRulesOfExample } from './public-example.ts';
 
 /** Any seed will do for checking the chapter. A fixed one gives the same answer every time. */
 const checkSeed = 1;
@@ -35,13 +37,13 @@ export function initHandout(folder: string, chapterFolder: string, from = packag
       `The chapter in ${chapterFolder} is already a handout. Give \`--chapter\` the folder that has your solution.`,
     );
   }
-  const { files, sharedHelpers } = buildHandout(chapter);
+  const handout = buildHandout(chapter);
   // Otherwise `watch` could reject a correct exercise, or call an unfinished one solved.
   assertChapterIsSound(chapter, checkSeed);
 
   using draftFolder = mkdtempDisposableSync(join(tmpdir(), 'raft-handout-'));
   const draft = draftFolder.path;
-  writeMissingFiles(draft, files);
+  writeMissingFiles(draft, handout.files);
   requireLoadable(draft, chapter);
 
   const source = preparePackageSource(draft, from);
@@ -65,7 +67,8 @@ export function initHandout(folder: string, chapterFolder: string, from = packag
     cpSync(join(draft, name), join(folder, name), { recursive: true, force: false });
   }
 
-  printNextSteps(folder, chapter, sharedHelpers);
+  printContents(folder, chapter, handout);
+  printNextSteps(folder, chapter);
 }
 
 function requireSeparateEmptyFolder(folder: string, chapterFolder: string): void {
@@ -125,15 +128,29 @@ function refusePackedChapters(draft: string, from: string): void {
   );
 }
 
-function printNextSteps(folder: string, chapter: Chapter, sharedHelpers: readonly string[]): void {
-  console.log(
-    `The handout for ${chapter.name} is in ${folder}. It has neither your solution nor course.ts.\nStudents can read all of chapter.ts, and the names of your rules' conditions.`,
-  );
+function printContents(folder: string, chapter: Chapter, { page, sharedHelpers }: Handout): void {
+  const publicRules = listRulesOfExample(chapter);
+  const secrecy =
+    publicRules.length === 0
+      ? 'It has neither your solution nor course.ts.'
+      : `Don't grade it as it is: our example chapter solves ${list(publicRules)}. Students get that solution, and the example's course.ts, in node_modules/raft-notebook/${exampleFolder}.`;
+  console.log(`The handout for ${chapter.name} is in ${folder}. ${secrecy}`);
+
+  if (page) console.log(`The assignment is in ${list([...page.files.keys()])}.`);
+  if (page?.otherLinks.length) {
+    console.log(
+      `It also links to ${list(page.otherLinks)}, but a link brings along only a picture in the chapter's folder.`,
+    );
+  }
+
+  console.log("Students can read all of chapter.ts, and the names of your rules' conditions.");
   if (sharedHelpers.length > 0) {
     const names = list(sharedHelpers.map((name) => `\`${name}\``));
     console.log(`They also get ${names}, which both an assigned rule and the given code use.`);
   }
+}
 
+function printNextSteps(folder: string, chapter: Chapter): void {
   console.log(`
 Next, read ${join(folder, exerciseFile(chapter))}, and give students the whole folder, with its hidden files. They run:
 

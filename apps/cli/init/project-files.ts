@@ -5,15 +5,15 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buildAllowScripts, readTsxVersion } from './package-source.ts';
 
-/** The text of each file, by its path in the project. */
-export type ProjectFiles = Record<string, string>;
+/** The content of each file, by its path in the project. */
+export type ProjectFiles = Record<string, string | Buffer>;
 
 /** Returns the paths of the files that it has written. */
 export function writeMissingFiles(folder: string, files: ProjectFiles): string[] {
   const missing = Object.entries(files).filter(([file]) => !existsSync(join(folder, file)));
-  for (const [file, text] of missing) {
+  for (const [file, content] of missing) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), text, { flag: 'wx' });
+    writeFileSync(join(folder, file), content, { flag: 'wx' });
   }
   return missing.map(([file]) => file);
 }

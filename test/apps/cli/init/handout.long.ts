@@ -6,6 +6,8 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
+  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
@@ -23,6 +25,7 @@ import {
   solution,
   writeMarkedChapter,
 } from '../../generate/exercises/marked-chapter.ts';
+import { editFile } from '../../own-chapter/witness.ts';
 import { runCliIn } from '../command.ts';
 
 const init = (course, ...args) =>
@@ -73,6 +76,64 @@ test('no file of a handout has a secret, even if the chapter lies in the checkou
     [],
   );
   t.match(stdout, /They also get `isFollower`/);
+  t.end();
+});
+
+/** Writes the chapter with this text as its page, next to a picture and a private note. */
+function writeChapterWithPage(t, course, text) {
+  const folder = writeMarkedChapter(t, {}, course);
+  editFile(join(folder, 'chapter.ts'), '  title:', "  page: 'task.md',\n  title:");
+  writeFileSync(join(folder, 'task.md'), text);
+  writeFileSync(join(folder, 'a ping.svg'), '<svg/>');
+  writeFileSync(join(folder, 'notes.md'), 'SECRET');
+}
+
+test('a handout has the page and its pictures, `init` lists them, and `watch` points there', (t) => {
+  const course = createEmptyFolder(t);
+  const text = '![](a%20ping.svg) [notes](notes.md) [solution](pings.ts)';
+  writeChapterWithPage(t, course, text);
+
+  const { stdout } = init(course);
+
+  const files = readAll(join(course, 'handout'));
+  t.equal(files['chapters/22-pings/task.md'], text);
+  t.equal(files['chapters/22-pings/a ping.svg'], '<svg/>');
+  t.notOk(Object.values(files).some((content) => content.includes('SECRET')));
+  t.match(files['README.md'], /\[the assignment\]\(<chapters\/22-pings\/task\.md>\)/);
+  t.match(stdout, /The assignment is in task\.md and a ping\.svg\./);
+  t.match(stdout, /also links to notes\.md and pings\.ts/);
+
+  const watched = runCliIn(join(course, 'handout'), ['watch', '22', '--once']);
+  t.match(watched.stdout, /The assignment: chapters\/22-pings\/task\.md/);
+  t.end();
+});
+
+test('a missing picture is refused, and leaves no handout', (t) => {
+  const course = createEmptyFolder(t);
+  writeChapterWithPage(t, course, '![](gone.png)');
+
+  const { status, stderr } = init(course);
+
+  t.equal(status, 2);
+  t.match(stderr, /task\.md links to gone\.png, which does not exist/);
+  t.notOk(existsSync(join(course, 'handout')));
+  t.end();
+});
+
+test("`init` doesn't call the example's solution private, even under another name", (t) => {
+  const course = createEmptyFolder(t);
+  runCliIn(course, ['init', '.', '--course']);
+  renameSync(join(course, '20-commit-notice'), join(course, '30-commit-notice'));
+  rmSync(join(course, '30-commit-notice/course.ts'));
+  writeMarkedChapter(t, {}, course);
+
+  const ofExample = runCliIn(course, ['init', 'example', '--chapter', '30-commit-notice']).stdout;
+  const ofOther = init(course).stdout;
+
+  t.match(ofExample, /our example chapter solves announce-commit and learn-from-notice/);
+  t.match(ofExample, /The assignment is in README\.md\./);
+  t.doesNotMatch(ofExample, /neither your solution nor/);
+  t.match(ofOther, /neither your solution nor/);
   t.end();
 });
 
