@@ -21,7 +21,12 @@ import { optionsOfRun, WaitingRun } from '../../lib/trials/drivers/waiting-run.t
 import type { NodeState, RaftNode } from '../../lib/node/contract.ts';
 import { chapterOf } from '../../lib/chapter/assignment.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
-import { resolveChapterNode, recordActs, recordFreshRun } from '../../lib/chapter/scenario.ts';
+import {
+  buildShowsField,
+  resolveChapterNode,
+  recordActs,
+  recordFreshRun,
+} from '../../lib/chapter/scenario.ts';
 import { buildLoadedRun } from '../../lib/stepper/loaded-run.ts';
 import { formatRunAsText } from '../../lib/stepper/print.ts';
 import { assertReplaceable } from '../../lib/terminal/overwrite-guard.ts';
@@ -180,6 +185,7 @@ function buildHeader(node: RaftNode, chapter: Chapter, options: Recording) {
     scenario: 'recorded',
     title,
     about: title,
+    ...buildShowsField(chapter),
     outcome: { says, nodes: {} },
   };
 }

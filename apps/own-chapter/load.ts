@@ -29,6 +29,7 @@ import { readRecordedRun } from './handout.ts';
 import { blameChapter, DefinitionMistake, mistakeAt } from './mistakes.ts';
 import { runDefinitionFile, runRulesFile } from './modules.ts';
 import { assertNames } from './names.ts';
+import { mayHaveOtherQuorums } from './quorums.ts';
 import { rehearseScenarios } from './rehearse.ts';
 import { readPassedSafetyRuns } from './safety-run-list.ts';
 import { assertShape } from './shape.ts';
@@ -74,6 +75,8 @@ function readChapter(folder: string): Assignment {
     return found;
   });
 
+  const shows = mayHaveOtherQuorums(definition, base) && { shows: { countsOnly: true } };
+
   const rulesText = readSavedText(rulesFile);
   if (rulesText.startsWith(handoutMarker)) {
     // A handout has no solution, so each assigned rule acts as it did in the base.
@@ -81,7 +84,7 @@ function readChapter(folder: string): Assignment {
     const readBlank = () => rulesText.slice(handoutMarker.length).trimStart();
     const recorded = (scenario: Scenario) => readRecordedRun(folder, scenario);
     const passedSafetyRuns = readPassedSafetyRuns(folder);
-    const files = { folder, exports, readBlank, recorded, passedSafetyRuns };
+    const files = { folder, exports, readBlank, recorded, passedSafetyRuns, ...shows };
     return extendChapter(base, name, { ...definition, node }, files);
   }
 
@@ -90,7 +93,7 @@ function readChapter(folder: string): Assignment {
     blank ??= generateBlank(chapter);
     return blank;
   }
-  const chapter = extendChapter(base, name, definition, { folder, exports, readBlank });
+  const chapter = extendChapter(base, name, definition, { folder, exports, readBlank, ...shows });
   rehearseScenarios(chapter, folder);
   return chapter;
 }

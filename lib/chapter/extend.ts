@@ -80,7 +80,10 @@ export function extendChapter(
   base: Assignment,
   name: string,
   definition: ChapterDefinition,
-  files: Pick<Assignment, 'folder' | 'exports' | 'readBlank' | 'recorded' | 'passedSafetyRuns'>,
+  files: Pick<
+    Assignment,
+    'folder' | 'exports' | 'readBlank' | 'recorded' | 'passedSafetyRuns' | 'shows'
+  >,
 ): Assignment {
   const { title, node, hints, tasks, page, attacks = [], given = [] } = definition;
   const scenarios = definition.scenarios.map((scenario): Scenario => ({

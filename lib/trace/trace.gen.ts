@@ -367,6 +367,10 @@ export interface SnapshotRecord {
 export interface Shows {
   clients?: boolean;
   majorities?: boolean;
+  /**
+   * The nodes' quorums may not be majorities. So pictures and captions count votes and copies, but don't say whether those are enough.
+   */
+  countsOnly?: boolean;
   logs?: boolean;
   /**
    * What each state machine holds.

@@ -4,7 +4,7 @@ exports.validateHeader = validate20;
 const schema31 = {"$id":"TraceHeader","$ref":"trace.schema.json#/$defs/TraceHeader"};
 const schema33 = {"title":"TraceHeader","description":"The first line: which run this is, and where it starts.","type":"object","additionalProperties":false,"required":["format","version","chapter","scenario","title","about","nodes","initial","outcome","steps"],"properties":{"format":{"const":"raft-notebook-trace"},"version":{"const":1,"description":"The version of this format."},"chapter":{"type":"string","pattern":"^[0-9]{2}-[a-z0-9-]+$"},"scenario":{"type":"string","pattern":"^[a-z0-9-]+$"},"title":{"type":"string","minLength":1},"about":{"type":"string","minLength":1},"seed":{"type":"integer","description":"There when the run was drawn from a seed."},"log":{"const":true,"description":"There when it shows the log of a real system, which no rules have made. Then the time of a step is a line of that log."},"variant":{"type":"string","description":"There when a variant of the chapter's rules ran it."},"myth":{"type":"string","pattern":"^[a-z0-9-]+$","description":"There when a false claim about Raft, written as an edit of the chapter's rules, ran it."},"without":{"description":"There when the chapter's rules ran it without one of them, without one condition of it, or with one as the chapter before had it.","type":"object","additionalProperties":false,"required":["rule"],"properties":{"rule":{"type":"string","minLength":1},"condition":{"type":"string","minLength":1},"asBefore":{"const":true},"besides":{"type":"string","minLength":1}}},"given":{"const":true,"description":"There when the nodes start from given states, not fresh."},"clockRates":{"description":"There when the clocks of some nodes run too fast or too slow: their rates.","type":"object","additionalProperties":{"type":"number","exclusiveMinimum":0}},"nodes":{"type":"array","minItems":1,"uniqueItems":true,"items":{"$ref":"#/$defs/NodeName"}},"initial":{"description":"The state in which each node starts.","type":"object","additionalProperties":{"$ref":"#/$defs/NodeRecord"}},"story":{"description":"There when the author has given the reasons for a walkthrough.","type":"object","additionalProperties":false,"required":["stake","teaches"],"properties":{"stake":{"type":"string","description":"What is at stake, for a reader who knows nothing of the run. It may give away the end."},"teaches":{"type":"string","description":"What to learn from it."}}},"sites":{"description":"There when it matters where the nodes are: those of each data center.","type":"array","items":{"type":"array","items":{"$ref":"#/$defs/NodeName"}}},"shows":{"$ref":"#/$defs/Shows"},"turningPoints":{"description":"There when the author has named the moments that matter, in their order. The first sets up the story.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"violation":{"$ref":"#/$defs/ViolationRecord"},"findings":{"description":"There when a test has found something else at some steps. They become turning points, besides those that follow from what happens.","type":"array","items":{"$ref":"#/$defs/TurningPoint"}},"outcome":{"$ref":"#/$defs/Outcome"},"steps":{"type":"integer","minimum":0,"description":"How many steps follow, so that a truncated file is noticed."}}};
 const schema34 = {"title":"NodeName","type":"string","pattern":"^[A-Z][A-Za-z0-9]*$"};
-const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"consistencyCheck":{"type":"boolean","description":"The entry that an AppendEntries names, and whether the follower has it."},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
+const schema55 = {"title":"Shows","description":"What the pictures of a run draw or leave out, where that does not follow from what happens in it.","type":"object","additionalProperties":false,"properties":{"clients":{"type":"boolean"},"majorities":{"type":"boolean"},"countsOnly":{"type":"boolean","description":"The nodes' quorums may not be majorities. So pictures and captions count votes and copies, but don't say whether those are enough."},"logs":{"type":"boolean"},"stores":{"type":"boolean","description":"What each state machine holds."},"nextIndex":{"type":"boolean"},"consistencyCheck":{"type":"boolean","description":"The entry that an AppendEntries names, and whether the follower has it."},"disks":{"type":"boolean"},"timers":{"type":"boolean"},"contact":{"type":"boolean","description":"Whether each follower hears from a leader."},"leases":{"type":"boolean"},"members":{"type":"boolean"}}};
 const schema56 = {"title":"TurningPoint","description":"A moment that matters.","type":"object","additionalProperties":false,"required":["step","title","says"],"properties":{"step":{"type":"integer","minimum":0,"description":"How many steps have happened."},"title":{"type":"string","minLength":1,"description":"What has happened, as a heading."},"says":{"type":"string","description":"Why it has, or why it matters."},"stepsAgo":{"type":"integer","minimum":0,"description":"How many steps earlier the event in the title happened. Without it, a diagram takes the last step that is not routine."},"arrived":{"type":"array","items":{"type":"string"},"description":"The delivered messages that the text is about, for its picture to draw. `A>B` names the last one from A to B, and `RequestVote A>B` the last one of that type. Without it, the picture draws the one that arrived in the step of the title."},"lost":{"type":"array","items":{"type":"string"},"description":"The lost messages that the text is about, named like those that arrived. Without it, the picture draws those that were lost in this step, and in that of the title."},"inFlight":{"type":"array","items":{"type":"string"},"description":"Messages in flight that the picture must not leave out as routine, named like those that arrived."},"main":{"const":true,"description":"There for the moment that shows the idea of the run best."}}};
 const schema61 = {"title":"Outcome","description":"What holds when the run is over: a sentence, and the fields that show it.","type":"object","additionalProperties":false,"required":["says","nodes"],"properties":{"says":{"type":"string","minLength":1},"nodes":{"type":"object","additionalProperties":{"type":"object","additionalProperties":true}},"violates":{"type":"string","description":"The safety property that this run breaks, when it shows what is still broken."}}};
 const func1 = Object.prototype.hasOwnProperty;
@@ -2226,9 +2226,9 @@ vErrors.push(err58);
 errors++;
 }
 }
-if(data28.logs !== undefined){
-if(typeof data28.logs !== "boolean"){
-const err59 = {instancePath:instancePath+"/shows/logs",schemaPath:"#/$defs/Shows/properties/logs/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.countsOnly !== undefined){
+if(typeof data28.countsOnly !== "boolean"){
+const err59 = {instancePath:instancePath+"/shows/countsOnly",schemaPath:"#/$defs/Shows/properties/countsOnly/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err59];
 }
@@ -2238,9 +2238,9 @@ vErrors.push(err59);
 errors++;
 }
 }
-if(data28.stores !== undefined){
-if(typeof data28.stores !== "boolean"){
-const err60 = {instancePath:instancePath+"/shows/stores",schemaPath:"#/$defs/Shows/properties/stores/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.logs !== undefined){
+if(typeof data28.logs !== "boolean"){
+const err60 = {instancePath:instancePath+"/shows/logs",schemaPath:"#/$defs/Shows/properties/logs/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err60];
 }
@@ -2250,9 +2250,9 @@ vErrors.push(err60);
 errors++;
 }
 }
-if(data28.nextIndex !== undefined){
-if(typeof data28.nextIndex !== "boolean"){
-const err61 = {instancePath:instancePath+"/shows/nextIndex",schemaPath:"#/$defs/Shows/properties/nextIndex/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.stores !== undefined){
+if(typeof data28.stores !== "boolean"){
+const err61 = {instancePath:instancePath+"/shows/stores",schemaPath:"#/$defs/Shows/properties/stores/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err61];
 }
@@ -2262,9 +2262,9 @@ vErrors.push(err61);
 errors++;
 }
 }
-if(data28.consistencyCheck !== undefined){
-if(typeof data28.consistencyCheck !== "boolean"){
-const err62 = {instancePath:instancePath+"/shows/consistencyCheck",schemaPath:"#/$defs/Shows/properties/consistencyCheck/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.nextIndex !== undefined){
+if(typeof data28.nextIndex !== "boolean"){
+const err62 = {instancePath:instancePath+"/shows/nextIndex",schemaPath:"#/$defs/Shows/properties/nextIndex/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err62];
 }
@@ -2274,9 +2274,9 @@ vErrors.push(err62);
 errors++;
 }
 }
-if(data28.disks !== undefined){
-if(typeof data28.disks !== "boolean"){
-const err63 = {instancePath:instancePath+"/shows/disks",schemaPath:"#/$defs/Shows/properties/disks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.consistencyCheck !== undefined){
+if(typeof data28.consistencyCheck !== "boolean"){
+const err63 = {instancePath:instancePath+"/shows/consistencyCheck",schemaPath:"#/$defs/Shows/properties/consistencyCheck/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err63];
 }
@@ -2286,9 +2286,9 @@ vErrors.push(err63);
 errors++;
 }
 }
-if(data28.timers !== undefined){
-if(typeof data28.timers !== "boolean"){
-const err64 = {instancePath:instancePath+"/shows/timers",schemaPath:"#/$defs/Shows/properties/timers/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.disks !== undefined){
+if(typeof data28.disks !== "boolean"){
+const err64 = {instancePath:instancePath+"/shows/disks",schemaPath:"#/$defs/Shows/properties/disks/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err64];
 }
@@ -2298,9 +2298,9 @@ vErrors.push(err64);
 errors++;
 }
 }
-if(data28.contact !== undefined){
-if(typeof data28.contact !== "boolean"){
-const err65 = {instancePath:instancePath+"/shows/contact",schemaPath:"#/$defs/Shows/properties/contact/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.timers !== undefined){
+if(typeof data28.timers !== "boolean"){
+const err65 = {instancePath:instancePath+"/shows/timers",schemaPath:"#/$defs/Shows/properties/timers/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err65];
 }
@@ -2310,9 +2310,9 @@ vErrors.push(err65);
 errors++;
 }
 }
-if(data28.leases !== undefined){
-if(typeof data28.leases !== "boolean"){
-const err66 = {instancePath:instancePath+"/shows/leases",schemaPath:"#/$defs/Shows/properties/leases/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.contact !== undefined){
+if(typeof data28.contact !== "boolean"){
+const err66 = {instancePath:instancePath+"/shows/contact",schemaPath:"#/$defs/Shows/properties/contact/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err66];
 }
@@ -2322,9 +2322,9 @@ vErrors.push(err66);
 errors++;
 }
 }
-if(data28.members !== undefined){
-if(typeof data28.members !== "boolean"){
-const err67 = {instancePath:instancePath+"/shows/members",schemaPath:"#/$defs/Shows/properties/members/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
+if(data28.leases !== undefined){
+if(typeof data28.leases !== "boolean"){
+const err67 = {instancePath:instancePath+"/shows/leases",schemaPath:"#/$defs/Shows/properties/leases/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err67];
 }
@@ -2334,9 +2334,9 @@ vErrors.push(err67);
 errors++;
 }
 }
-}
-else {
-const err68 = {instancePath:instancePath+"/shows",schemaPath:"#/$defs/Shows/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data28.members !== undefined){
+if(typeof data28.members !== "boolean"){
+const err68 = {instancePath:instancePath+"/shows/members",schemaPath:"#/$defs/Shows/properties/members/type",keyword:"type",params:{type: "boolean"},message:"must be boolean"};
 if(vErrors === null){
 vErrors = [err68];
 }
@@ -2346,15 +2346,9 @@ vErrors.push(err68);
 errors++;
 }
 }
-if(data.turningPoints !== undefined){
-let data40 = data.turningPoints;
-if(Array.isArray(data40)){
-const len3 = data40.length;
-for(let i4=0; i4<len3; i4++){
-let data41 = data40[i4];
-if(data41 && typeof data41 == "object" && !Array.isArray(data41)){
-if(data41.step === undefined){
-const err69 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
+}
+else {
+const err69 = {instancePath:instancePath+"/shows",schemaPath:"#/$defs/Shows/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err69];
 }
@@ -2363,8 +2357,16 @@ vErrors.push(err69);
 }
 errors++;
 }
-if(data41.title === undefined){
-const err70 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
+}
+if(data.turningPoints !== undefined){
+let data41 = data.turningPoints;
+if(Array.isArray(data41)){
+const len3 = data41.length;
+for(let i4=0; i4<len3; i4++){
+let data42 = data41[i4];
+if(data42 && typeof data42 == "object" && !Array.isArray(data42)){
+if(data42.step === undefined){
+const err70 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err70];
 }
@@ -2373,8 +2375,8 @@ vErrors.push(err70);
 }
 errors++;
 }
-if(data41.says === undefined){
-const err71 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(data42.title === undefined){
+const err71 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err71];
 }
@@ -2383,9 +2385,8 @@ vErrors.push(err71);
 }
 errors++;
 }
-for(const key6 in data41){
-if(!((((((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "stepsAgo")) || (key6 === "arrived")) || (key6 === "lost")) || (key6 === "inFlight")) || (key6 === "main"))){
-const err72 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
+if(data42.says === undefined){
+const err72 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err72];
 }
@@ -2394,11 +2395,9 @@ vErrors.push(err72);
 }
 errors++;
 }
-}
-if(data41.step !== undefined){
-let data42 = data41.step;
-if(!(((typeof data42 == "number") && (!(data42 % 1) && !isNaN(data42))) && (isFinite(data42)))){
-const err73 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+for(const key6 in data42){
+if(!((((((((key6 === "step") || (key6 === "title")) || (key6 === "says")) || (key6 === "stepsAgo")) || (key6 === "arrived")) || (key6 === "lost")) || (key6 === "inFlight")) || (key6 === "main"))){
+const err73 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key6},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err73];
 }
@@ -2407,9 +2406,11 @@ vErrors.push(err73);
 }
 errors++;
 }
-if((typeof data42 == "number") && (isFinite(data42))){
-if(data42 < 0 || isNaN(data42)){
-const err74 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data42.step !== undefined){
+let data43 = data42.step;
+if(!(((typeof data43 == "number") && (!(data43 % 1) && !isNaN(data43))) && (isFinite(data43)))){
+const err74 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err74];
 }
@@ -2418,13 +2419,9 @@ vErrors.push(err74);
 }
 errors++;
 }
-}
-}
-if(data41.title !== undefined){
-let data43 = data41.title;
-if(typeof data43 === "string"){
-if(func2(data43) < 1){
-const err75 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if((typeof data43 == "number") && (isFinite(data43))){
+if(data43 < 0 || isNaN(data43)){
+const err75 = {instancePath:instancePath+"/turningPoints/" + i4+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err75];
 }
@@ -2434,8 +2431,12 @@ vErrors.push(err75);
 errors++;
 }
 }
-else {
-const err76 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+if(data42.title !== undefined){
+let data44 = data42.title;
+if(typeof data44 === "string"){
+if(func2(data44) < 1){
+const err76 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err76];
 }
@@ -2445,9 +2446,8 @@ vErrors.push(err76);
 errors++;
 }
 }
-if(data41.says !== undefined){
-if(typeof data41.says !== "string"){
-const err77 = {instancePath:instancePath+"/turningPoints/" + i4+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err77 = {instancePath:instancePath+"/turningPoints/" + i4+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err77];
 }
@@ -2457,10 +2457,9 @@ vErrors.push(err77);
 errors++;
 }
 }
-if(data41.stepsAgo !== undefined){
-let data45 = data41.stepsAgo;
-if(!(((typeof data45 == "number") && (!(data45 % 1) && !isNaN(data45))) && (isFinite(data45)))){
-const err78 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data42.says !== undefined){
+if(typeof data42.says !== "string"){
+const err78 = {instancePath:instancePath+"/turningPoints/" + i4+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err78];
 }
@@ -2469,9 +2468,11 @@ vErrors.push(err78);
 }
 errors++;
 }
-if((typeof data45 == "number") && (isFinite(data45))){
-if(data45 < 0 || isNaN(data45)){
-const err79 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data42.stepsAgo !== undefined){
+let data46 = data42.stepsAgo;
+if(!(((typeof data46 == "number") && (!(data46 % 1) && !isNaN(data46))) && (isFinite(data46)))){
+const err79 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err79];
 }
@@ -2480,15 +2481,9 @@ vErrors.push(err79);
 }
 errors++;
 }
-}
-}
-if(data41.arrived !== undefined){
-let data46 = data41.arrived;
-if(Array.isArray(data46)){
-const len4 = data46.length;
-for(let i5=0; i5<len4; i5++){
-if(typeof data46[i5] !== "string"){
-const err80 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived/" + i5,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if((typeof data46 == "number") && (isFinite(data46))){
+if(data46 < 0 || isNaN(data46)){
+const err80 = {instancePath:instancePath+"/turningPoints/" + i4+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err80];
 }
@@ -2499,8 +2494,13 @@ errors++;
 }
 }
 }
-else {
-const err81 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data42.arrived !== undefined){
+let data47 = data42.arrived;
+if(Array.isArray(data47)){
+const len4 = data47.length;
+for(let i5=0; i5<len4; i5++){
+if(typeof data47[i5] !== "string"){
+const err81 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived/" + i5,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err81];
 }
@@ -2510,13 +2510,9 @@ vErrors.push(err81);
 errors++;
 }
 }
-if(data41.lost !== undefined){
-let data48 = data41.lost;
-if(Array.isArray(data48)){
-const len5 = data48.length;
-for(let i6=0; i6<len5; i6++){
-if(typeof data48[i6] !== "string"){
-const err82 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost/" + i6,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err82 = {instancePath:instancePath+"/turningPoints/" + i4+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err82];
 }
@@ -2526,9 +2522,13 @@ vErrors.push(err82);
 errors++;
 }
 }
-}
-else {
-const err83 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data42.lost !== undefined){
+let data49 = data42.lost;
+if(Array.isArray(data49)){
+const len5 = data49.length;
+for(let i6=0; i6<len5; i6++){
+if(typeof data49[i6] !== "string"){
+const err83 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost/" + i6,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err83];
 }
@@ -2538,13 +2538,9 @@ vErrors.push(err83);
 errors++;
 }
 }
-if(data41.inFlight !== undefined){
-let data50 = data41.inFlight;
-if(Array.isArray(data50)){
-const len6 = data50.length;
-for(let i7=0; i7<len6; i7++){
-if(typeof data50[i7] !== "string"){
-const err84 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight/" + i7,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err84 = {instancePath:instancePath+"/turningPoints/" + i4+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err84];
 }
@@ -2554,9 +2550,13 @@ vErrors.push(err84);
 errors++;
 }
 }
-}
-else {
-const err85 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data42.inFlight !== undefined){
+let data51 = data42.inFlight;
+if(Array.isArray(data51)){
+const len6 = data51.length;
+for(let i7=0; i7<len6; i7++){
+if(typeof data51[i7] !== "string"){
+const err85 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight/" + i7,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err85];
 }
@@ -2566,9 +2566,9 @@ vErrors.push(err85);
 errors++;
 }
 }
-if(data41.main !== undefined){
-if(true !== data41.main){
-const err86 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+}
+else {
+const err86 = {instancePath:instancePath+"/turningPoints/" + i4+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err86];
 }
@@ -2578,9 +2578,9 @@ vErrors.push(err86);
 errors++;
 }
 }
-}
-else {
-const err87 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data42.main !== undefined){
+if(true !== data42.main){
+const err87 = {instancePath:instancePath+"/turningPoints/" + i4+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err87];
 }
@@ -2592,12 +2592,24 @@ errors++;
 }
 }
 else {
-const err88 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err88 = {instancePath:instancePath+"/turningPoints/" + i4,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err88];
 }
 else {
 vErrors.push(err88);
+}
+errors++;
+}
+}
+}
+else {
+const err89 = {instancePath:instancePath+"/turningPoints",schemaPath:"#/properties/turningPoints/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(vErrors === null){
+vErrors = [err89];
+}
+else {
+vErrors.push(err89);
 }
 errors++;
 }
@@ -2609,24 +2621,14 @@ errors = vErrors.length;
 }
 }
 if(data.findings !== undefined){
-let data54 = data.findings;
-if(Array.isArray(data54)){
-const len7 = data54.length;
+let data55 = data.findings;
+if(Array.isArray(data55)){
+const len7 = data55.length;
 for(let i8=0; i8<len7; i8++){
-let data55 = data54[i8];
-if(data55 && typeof data55 == "object" && !Array.isArray(data55)){
-if(data55.step === undefined){
-const err89 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
-if(vErrors === null){
-vErrors = [err89];
-}
-else {
-vErrors.push(err89);
-}
-errors++;
-}
-if(data55.title === undefined){
-const err90 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
+let data56 = data55[i8];
+if(data56 && typeof data56 == "object" && !Array.isArray(data56)){
+if(data56.step === undefined){
+const err90 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "step"},message:"must have required property '"+"step"+"'"};
 if(vErrors === null){
 vErrors = [err90];
 }
@@ -2635,8 +2637,8 @@ vErrors.push(err90);
 }
 errors++;
 }
-if(data55.says === undefined){
-const err91 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+if(data56.title === undefined){
+const err91 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "title"},message:"must have required property '"+"title"+"'"};
 if(vErrors === null){
 vErrors = [err91];
 }
@@ -2645,9 +2647,8 @@ vErrors.push(err91);
 }
 errors++;
 }
-for(const key7 in data55){
-if(!((((((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "stepsAgo")) || (key7 === "arrived")) || (key7 === "lost")) || (key7 === "inFlight")) || (key7 === "main"))){
-const err92 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
+if(data56.says === undefined){
+const err92 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err92];
 }
@@ -2656,11 +2657,9 @@ vErrors.push(err92);
 }
 errors++;
 }
-}
-if(data55.step !== undefined){
-let data56 = data55.step;
-if(!(((typeof data56 == "number") && (!(data56 % 1) && !isNaN(data56))) && (isFinite(data56)))){
-const err93 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+for(const key7 in data56){
+if(!((((((((key7 === "step") || (key7 === "title")) || (key7 === "says")) || (key7 === "stepsAgo")) || (key7 === "arrived")) || (key7 === "lost")) || (key7 === "inFlight")) || (key7 === "main"))){
+const err93 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key7},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err93];
 }
@@ -2669,9 +2668,11 @@ vErrors.push(err93);
 }
 errors++;
 }
-if((typeof data56 == "number") && (isFinite(data56))){
-if(data56 < 0 || isNaN(data56)){
-const err94 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data56.step !== undefined){
+let data57 = data56.step;
+if(!(((typeof data57 == "number") && (!(data57 % 1) && !isNaN(data57))) && (isFinite(data57)))){
+const err94 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err94];
 }
@@ -2680,13 +2681,9 @@ vErrors.push(err94);
 }
 errors++;
 }
-}
-}
-if(data55.title !== undefined){
-let data57 = data55.title;
-if(typeof data57 === "string"){
-if(func2(data57) < 1){
-const err95 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+if((typeof data57 == "number") && (isFinite(data57))){
+if(data57 < 0 || isNaN(data57)){
+const err95 = {instancePath:instancePath+"/findings/" + i8+"/step",schemaPath:"#/$defs/TurningPoint/properties/step/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err95];
 }
@@ -2696,8 +2693,12 @@ vErrors.push(err95);
 errors++;
 }
 }
-else {
-const err96 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+if(data56.title !== undefined){
+let data58 = data56.title;
+if(typeof data58 === "string"){
+if(func2(data58) < 1){
+const err96 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err96];
 }
@@ -2707,9 +2708,8 @@ vErrors.push(err96);
 errors++;
 }
 }
-if(data55.says !== undefined){
-if(typeof data55.says !== "string"){
-const err97 = {instancePath:instancePath+"/findings/" + i8+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+else {
+const err97 = {instancePath:instancePath+"/findings/" + i8+"/title",schemaPath:"#/$defs/TurningPoint/properties/title/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err97];
 }
@@ -2719,10 +2719,9 @@ vErrors.push(err97);
 errors++;
 }
 }
-if(data55.stepsAgo !== undefined){
-let data59 = data55.stepsAgo;
-if(!(((typeof data59 == "number") && (!(data59 % 1) && !isNaN(data59))) && (isFinite(data59)))){
-const err98 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+if(data56.says !== undefined){
+if(typeof data56.says !== "string"){
+const err98 = {instancePath:instancePath+"/findings/" + i8+"/says",schemaPath:"#/$defs/TurningPoint/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err98];
 }
@@ -2731,9 +2730,11 @@ vErrors.push(err98);
 }
 errors++;
 }
-if((typeof data59 == "number") && (isFinite(data59))){
-if(data59 < 0 || isNaN(data59)){
-const err99 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data56.stepsAgo !== undefined){
+let data60 = data56.stepsAgo;
+if(!(((typeof data60 == "number") && (!(data60 % 1) && !isNaN(data60))) && (isFinite(data60)))){
+const err99 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err99];
 }
@@ -2742,15 +2743,9 @@ vErrors.push(err99);
 }
 errors++;
 }
-}
-}
-if(data55.arrived !== undefined){
-let data60 = data55.arrived;
-if(Array.isArray(data60)){
-const len8 = data60.length;
-for(let i9=0; i9<len8; i9++){
-if(typeof data60[i9] !== "string"){
-const err100 = {instancePath:instancePath+"/findings/" + i8+"/arrived/" + i9,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if((typeof data60 == "number") && (isFinite(data60))){
+if(data60 < 0 || isNaN(data60)){
+const err100 = {instancePath:instancePath+"/findings/" + i8+"/stepsAgo",schemaPath:"#/$defs/TurningPoint/properties/stepsAgo/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err100];
 }
@@ -2761,8 +2756,13 @@ errors++;
 }
 }
 }
-else {
-const err101 = {instancePath:instancePath+"/findings/" + i8+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data56.arrived !== undefined){
+let data61 = data56.arrived;
+if(Array.isArray(data61)){
+const len8 = data61.length;
+for(let i9=0; i9<len8; i9++){
+if(typeof data61[i9] !== "string"){
+const err101 = {instancePath:instancePath+"/findings/" + i8+"/arrived/" + i9,schemaPath:"#/$defs/TurningPoint/properties/arrived/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err101];
 }
@@ -2772,13 +2772,9 @@ vErrors.push(err101);
 errors++;
 }
 }
-if(data55.lost !== undefined){
-let data62 = data55.lost;
-if(Array.isArray(data62)){
-const len9 = data62.length;
-for(let i10=0; i10<len9; i10++){
-if(typeof data62[i10] !== "string"){
-const err102 = {instancePath:instancePath+"/findings/" + i8+"/lost/" + i10,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err102 = {instancePath:instancePath+"/findings/" + i8+"/arrived",schemaPath:"#/$defs/TurningPoint/properties/arrived/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err102];
 }
@@ -2788,9 +2784,13 @@ vErrors.push(err102);
 errors++;
 }
 }
-}
-else {
-const err103 = {instancePath:instancePath+"/findings/" + i8+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data56.lost !== undefined){
+let data63 = data56.lost;
+if(Array.isArray(data63)){
+const len9 = data63.length;
+for(let i10=0; i10<len9; i10++){
+if(typeof data63[i10] !== "string"){
+const err103 = {instancePath:instancePath+"/findings/" + i8+"/lost/" + i10,schemaPath:"#/$defs/TurningPoint/properties/lost/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err103];
 }
@@ -2800,13 +2800,9 @@ vErrors.push(err103);
 errors++;
 }
 }
-if(data55.inFlight !== undefined){
-let data64 = data55.inFlight;
-if(Array.isArray(data64)){
-const len10 = data64.length;
-for(let i11=0; i11<len10; i11++){
-if(typeof data64[i11] !== "string"){
-const err104 = {instancePath:instancePath+"/findings/" + i8+"/inFlight/" + i11,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err104 = {instancePath:instancePath+"/findings/" + i8+"/lost",schemaPath:"#/$defs/TurningPoint/properties/lost/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err104];
 }
@@ -2816,9 +2812,13 @@ vErrors.push(err104);
 errors++;
 }
 }
-}
-else {
-const err105 = {instancePath:instancePath+"/findings/" + i8+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
+if(data56.inFlight !== undefined){
+let data65 = data56.inFlight;
+if(Array.isArray(data65)){
+const len10 = data65.length;
+for(let i11=0; i11<len10; i11++){
+if(typeof data65[i11] !== "string"){
+const err105 = {instancePath:instancePath+"/findings/" + i8+"/inFlight/" + i11,schemaPath:"#/$defs/TurningPoint/properties/inFlight/items/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err105];
 }
@@ -2828,9 +2828,9 @@ vErrors.push(err105);
 errors++;
 }
 }
-if(data55.main !== undefined){
-if(true !== data55.main){
-const err106 = {instancePath:instancePath+"/findings/" + i8+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
+}
+else {
+const err106 = {instancePath:instancePath+"/findings/" + i8+"/inFlight",schemaPath:"#/$defs/TurningPoint/properties/inFlight/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err106];
 }
@@ -2840,9 +2840,9 @@ vErrors.push(err106);
 errors++;
 }
 }
-}
-else {
-const err107 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data56.main !== undefined){
+if(true !== data56.main){
+const err107 = {instancePath:instancePath+"/findings/" + i8+"/main",schemaPath:"#/$defs/TurningPoint/properties/main/const",keyword:"const",params:{allowedValue: true},message:"must be equal to constant"};
 if(vErrors === null){
 vErrors = [err107];
 }
@@ -2854,7 +2854,7 @@ errors++;
 }
 }
 else {
-const err108 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
+const err108 = {instancePath:instancePath+"/findings/" + i8,schemaPath:"#/$defs/TurningPoint/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err108];
 }
@@ -2864,11 +2864,9 @@ vErrors.push(err108);
 errors++;
 }
 }
-if(data.outcome !== undefined){
-let data67 = data.outcome;
-if(data67 && typeof data67 == "object" && !Array.isArray(data67)){
-if(data67.says === undefined){
-const err109 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
+}
+else {
+const err109 = {instancePath:instancePath+"/findings",schemaPath:"#/properties/findings/type",keyword:"type",params:{type: "array"},message:"must be array"};
 if(vErrors === null){
 vErrors = [err109];
 }
@@ -2877,8 +2875,12 @@ vErrors.push(err109);
 }
 errors++;
 }
-if(data67.nodes === undefined){
-const err110 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
+}
+if(data.outcome !== undefined){
+let data68 = data.outcome;
+if(data68 && typeof data68 == "object" && !Array.isArray(data68)){
+if(data68.says === undefined){
+const err110 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "says"},message:"must have required property '"+"says"+"'"};
 if(vErrors === null){
 vErrors = [err110];
 }
@@ -2887,9 +2889,8 @@ vErrors.push(err110);
 }
 errors++;
 }
-for(const key8 in data67){
-if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
-const err111 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
+if(data68.nodes === undefined){
+const err111 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/required",keyword:"required",params:{missingProperty: "nodes"},message:"must have required property '"+"nodes"+"'"};
 if(vErrors === null){
 vErrors = [err111];
 }
@@ -2898,12 +2899,9 @@ vErrors.push(err111);
 }
 errors++;
 }
-}
-if(data67.says !== undefined){
-let data68 = data67.says;
-if(typeof data68 === "string"){
-if(func2(data68) < 1){
-const err112 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
+for(const key8 in data68){
+if(!(((key8 === "says") || (key8 === "nodes")) || (key8 === "violates"))){
+const err112 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/additionalProperties",keyword:"additionalProperties",params:{additionalProperty: key8},message:"must NOT have additional properties"};
 if(vErrors === null){
 vErrors = [err112];
 }
@@ -2913,8 +2911,11 @@ vErrors.push(err112);
 errors++;
 }
 }
-else {
-const err113 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
+if(data68.says !== undefined){
+let data69 = data68.says;
+if(typeof data69 === "string"){
+if(func2(data69) < 1){
+const err113 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/minLength",keyword:"minLength",params:{limit: 1},message:"must NOT have fewer than 1 characters"};
 if(vErrors === null){
 vErrors = [err113];
 }
@@ -2924,15 +2925,8 @@ vErrors.push(err113);
 errors++;
 }
 }
-if(data67.nodes !== undefined){
-let data69 = data67.nodes;
-if(data69 && typeof data69 == "object" && !Array.isArray(data69)){
-for(const key9 in data69){
-let data70 = data69[key9];
-if(data70 && typeof data70 == "object" && !Array.isArray(data70)){
-}
 else {
-const err114 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err114 = {instancePath:instancePath+"/outcome/says",schemaPath:"#/$defs/Outcome/properties/says/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err114];
 }
@@ -2942,9 +2936,15 @@ vErrors.push(err114);
 errors++;
 }
 }
+if(data68.nodes !== undefined){
+let data70 = data68.nodes;
+if(data70 && typeof data70 == "object" && !Array.isArray(data70)){
+for(const key9 in data70){
+let data71 = data70[key9];
+if(data71 && typeof data71 == "object" && !Array.isArray(data71)){
 }
 else {
-const err115 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
+const err115 = {instancePath:instancePath+"/outcome/nodes/" + key9.replace(/~/g, "~0").replace(/\//g, "~1"),schemaPath:"#/$defs/Outcome/properties/nodes/additionalProperties/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err115];
 }
@@ -2954,9 +2954,9 @@ vErrors.push(err115);
 errors++;
 }
 }
-if(data67.violates !== undefined){
-if(typeof data67.violates !== "string"){
-const err116 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
+}
+else {
+const err116 = {instancePath:instancePath+"/outcome/nodes",schemaPath:"#/$defs/Outcome/properties/nodes/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err116];
 }
@@ -2966,9 +2966,9 @@ vErrors.push(err116);
 errors++;
 }
 }
-}
-else {
-const err117 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(data68.violates !== undefined){
+if(typeof data68.violates !== "string"){
+const err117 = {instancePath:instancePath+"/outcome/violates",schemaPath:"#/$defs/Outcome/properties/violates/type",keyword:"type",params:{type: "string"},message:"must be string"};
 if(vErrors === null){
 vErrors = [err117];
 }
@@ -2978,10 +2978,9 @@ vErrors.push(err117);
 errors++;
 }
 }
-if(data.steps !== undefined){
-let data72 = data.steps;
-if(!(((typeof data72 == "number") && (!(data72 % 1) && !isNaN(data72))) && (isFinite(data72)))){
-const err118 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
+}
+else {
+const err118 = {instancePath:instancePath+"/outcome",schemaPath:"#/$defs/Outcome/type",keyword:"type",params:{type: "object"},message:"must be object"};
 if(vErrors === null){
 vErrors = [err118];
 }
@@ -2990,9 +2989,11 @@ vErrors.push(err118);
 }
 errors++;
 }
-if((typeof data72 == "number") && (isFinite(data72))){
-if(data72 < 0 || isNaN(data72)){
-const err119 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
+}
+if(data.steps !== undefined){
+let data73 = data.steps;
+if(!(((typeof data73 == "number") && (!(data73 % 1) && !isNaN(data73))) && (isFinite(data73)))){
+const err119 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/type",keyword:"type",params:{type: "integer"},message:"must be integer"};
 if(vErrors === null){
 vErrors = [err119];
 }
@@ -3001,16 +3002,27 @@ vErrors.push(err119);
 }
 errors++;
 }
-}
-}
-}
-else {
-const err120 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if((typeof data73 == "number") && (isFinite(data73))){
+if(data73 < 0 || isNaN(data73)){
+const err120 = {instancePath:instancePath+"/steps",schemaPath:"#/properties/steps/minimum",keyword:"minimum",params:{comparison: ">=", limit: 0},message:"must be >= 0"};
 if(vErrors === null){
 vErrors = [err120];
 }
 else {
 vErrors.push(err120);
+}
+errors++;
+}
+}
+}
+}
+else {
+const err121 = {instancePath,schemaPath:"#/type",keyword:"type",params:{type: "object"},message:"must be object"};
+if(vErrors === null){
+vErrors = [err121];
+}
+else {
+vErrors.push(err121);
 }
 errors++;
 }

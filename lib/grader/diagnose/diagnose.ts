@@ -95,7 +95,8 @@ export function diagnoseWorstFailure(
 
     // Show a missed goal only until it repeats itself. Swapping may have cut the run there already.
     const truncated =
-      swap.truncated ?? budget.runUnlessSpent(() => truncateStall(meteredNode, shortest, cause));
+      swap.truncated ??
+      budget.runUnlessSpent(() => truncateStall(assignment, meteredNode, shortest, cause));
     const shown = truncated ?? shortest;
 
     // Replaying a step that has hit a limit would use up the node's time again.
@@ -204,7 +205,7 @@ function swapRules(
     // only as repeats. `truncateStall` replays a miss in order to cut it. It returns a violation
     // whole, without a replay, so a violation needs a replay of its own.
     if (shortest.violation) failsShrunkRun(node);
-    return truncateStall(node, shortest, undefined);
+    return truncateStall(assignment, node, shortest, undefined);
   });
   if (!truncated) return {};
 
@@ -235,7 +236,12 @@ function listTieBreakers(
 }
 
 /** Cuts off a missed goal's run where it starts to repeat itself, and records what repeats. */
-function truncateStall(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
+function truncateStall(
+  assignment: Assignment,
+  node: RaftNode,
+  failure: Failure,
+  cause: Cause | undefined,
+): Failure {
   if (failure.kind !== 'miss') return failure;
   const { acts, expectation } = failure;
 
@@ -248,7 +254,7 @@ function truncateStall(node: RaftNode, failure: Failure, cause: Cause | undefine
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
   const actsUntilRepeat = countActsUntilRepeat(run, acts, lastNeededStep);
-  const standstill = findStall(steps, waitBeginsAfter, run.cluster);
+  const standstill = findStall(steps, waitBeginsAfter, run.cluster, assignment.shows);
 
   const keptCount = Math.max(actsUntilRepeat, standstill?.shownBy ?? 0);
   return { ...failure, acts: acts.slice(0, keptCount), isCut: keptCount < acts.length, standstill };

@@ -16,6 +16,7 @@ import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { messageContentOf, list, formatMessage, formatVoters } from '../../trace/format-values.ts';
 import type { Stall } from '../judge/verdict.ts';
+import type { Shows } from '../../trace/trace.ts';
 
 /** A request that arrives, and what its receiver sends back in that step. */
 interface Exchange {
@@ -50,10 +51,11 @@ export function findStall(
   steps: readonly Step[],
   waitBeginsAfter: number,
   cluster: Cluster,
+  shows?: Shows,
 ): Stall | undefined {
   const midpoint = Math.ceil((waitBeginsAfter + steps.length) / 2);
 
-  for (const { from, to, stuck } of listStuckPairs(cluster, steps.slice(midpoint))) {
+  for (const { from, to, stuck } of listStuckPairs(cluster, steps.slice(midpoint), shows)) {
     // The exchange may have begun to repeat while the values still moved. The stall begins later.
     const lastMove = Math.max(...stuck.map((value) => findLastMove(steps, value, cluster)));
     const exchanges = listExchanges(steps, from, to).filter(({ step }) => step > lastMove);
@@ -93,7 +95,7 @@ function findLastMove(steps: readonly Step[], stuck: StuckValue, cluster: Cluste
 /**
  * Lists the pairs that make no progress in the late steps, those with the most stuck values first.
  */
-function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair[] {
+function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[], shows?: Shows): StuckPair[] {
   const upNodes = cluster.nodes.filter((id) => cluster.isUp(id));
   const isLeader = ({ role }: NodeState) => role === 'leader';
   const lateStatesOf = (id: NodeId): NodeState[] => {
@@ -118,7 +120,7 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
       // A voter with a more up-to-date log is right to refuse.
       const voters = peers.filter((to) => isUpToDate(finalState, cluster.stateOf(to)));
       for (const to of voters) {
-        const says = describeUnelected(finalState, lateSteps);
+        const says = describeUnelected(finalState, lateSteps, shows);
         pairs.push({ from, to, stuck: [{ node: from, read: isLeader, says }] });
       }
       continue;
@@ -144,7 +146,7 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
  * Says that a candidate isn't elected. No message shows whose votes it needs, so the voters are
  * named if it has enough votes anyway, or if the cluster's members can change.
  */
-function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string {
+function describeUnelected(state: NodeState, lateSteps: readonly Step[], shows?: Shows): string {
   const { id } = state;
   const replies = listDecidingVotes(id, lateSteps);
   const alwaysGrants = (peer: NodeId) => {
@@ -161,8 +163,11 @@ function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string
   const voters = `${label} ${formatVoters(groups)}`;
   const stuck = `${id} does not become leader`;
   if (otherSupporters.length > 0 && isMajority(groups, supporters)) {
+    const despiteVotes = `${stuck}, although it gets a yes vote from ${list(otherSupporters)}`;
+    if (shows?.countsOnly) return despiteVotes;
+
     const quorum = list([...supporters].sort());
-    return `${stuck}, although it gets a yes vote from ${list(otherSupporters)}, and ${quorum} form a quorum of ${voters}`;
+    return `${despiteVotes}, and ${quorum} form a quorum of ${voters}`;
   }
   return state.configuration ? `${stuck}; to win, it needs a quorum of ${voters}` : stuck;
 }

@@ -6,7 +6,7 @@ import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import { chapterOf } from '../../chapter/assignment.ts';
-import { recordRun } from '../../chapter/scenario.ts';
+import { buildShowsField, recordRun } from '../../chapter/scenario.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Run } from '../../cluster/run.ts';
 import type { Trace } from '../../trace/trace.ts';
@@ -75,7 +75,9 @@ function recordOrThrow(
   if (returnsInvalidValue || hasStoppedAnswering) return undefined;
 
   const { steps } = trace;
-  return { header: { ...trace.header, ...renderFindings(explanation, steps.length) }, steps };
+  const findings = renderFindings(explanation, steps.length);
+  const shows = buildShowsField(chapter, findings.shows);
+  return { header: { ...trace.header, ...findings, ...shows }, steps };
 }
 
 /** A failure that violates no check counts against its run's goal, or against `paper` if none. */

@@ -1,7 +1,8 @@
 // Explains why a change in a cluster matters: who has a majority, and what that decides. For
 // example: "B wins with 2 of 3 votes, a majority." The nodes may lack some of Raft's rules, so each
 // sentence is counted from the world (the cluster's state), and none predicts the future.
-// `Shows` holds the switches with which a run's author hides topics.
+// `Shows` holds the switches with which a run's author hides topics. With `countsOnly`, a majority
+// may decide nothing, so the sentences give the counts, and draw no conclusion from them.
 // Each `describe…` function returns an empty string if it has nothing to report.
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
@@ -131,13 +132,18 @@ const wasLeadingSameTerm = (before: NodeState, after: NodeState): boolean =>
 const findStateWithMajority = ({ before, after }: NodeChange, nodes: ReadonlySet<NodeId>) =>
   [before, after].find((state) => isMajority(groupsOf(state), nodes));
 
-function describeElection(change: NodeChange): string {
+function describeElection(change: NodeChange, shows?: Shows): string {
   const { before, after, isMentioned } = change;
   if (after.role !== 'leader' || wasLeadingSameTerm(before, after)) return '';
   const votes = fieldOf(after, 'votesGranted');
   if (!Array.isArray(votes) || votes.length === 0) return '';
 
   const voters = new Set(votes.map(String));
+  if (shows?.countsOnly) {
+    const opening = isMentioned ? 'It has' : `${after.id} leads with`;
+    return `${opening} ${formatCount(before, voters)} votes.`;
+  }
+
   const deciding = findStateWithMajority(change, voters);
   if (!deciding) {
     const opening = isMentioned ? 'It has' : `${after.id} leads with`;
@@ -181,9 +187,11 @@ function findCommit({ before, after }: NodeChange, world: World): Commit | undef
   return { index, term: entry.term, entryName, holders: findHolders(world, index, entry.term) };
 }
 
-function describeCommit(change: NodeChange, world: World): string {
+function describeCommit(change: NodeChange, world: World, shows?: Shows): string {
   const commit = findCommit(change, world);
   if (!commit) return '';
+  if (shows?.countsOnly) return describeCommitCount(change, commit);
+
   const { after, isMentioned } = change;
   const { id } = after;
   const { entryName } = commit;
@@ -207,6 +215,19 @@ function describeCommit(change: NodeChange, world: World): string {
   }
   const majority = groupsOf(deciding).length > 1 ? 'a majority of each group' : 'a majority';
   return isMentioned ? `${copies}, ${majority}.` : `${copies}, ${majority}, so ${id} commits it.`;
+}
+
+/** Gives the count that the leader has acted on, as the picture does, if the leader keeps one. */
+function describeCommitCount(
+  { before, after, isMentioned }: NodeChange,
+  { index, entryName, holders }: Commit,
+): string {
+  const { id, matchIndex } = after;
+  const known = matchIndex ? findKnownHolders(after, index) : holders;
+  const counted = new Set([...holders].filter((holder) => known.has(holder)));
+  const copies = `${entryName} is on ${formatCount(before, counted)} ${membersOf(after)}`;
+  const sentence = counted.size < holders.size ? `Now ${id} knows that ${copies}` : `Now ${copies}`;
+  return isMentioned ? `${sentence}.` : `${sentence}, and ${id} commits it.`;
 }
 
 function describeCommitWithoutMajority(
@@ -241,7 +262,7 @@ function describeCopies(
 /** Explains Figure 8: an entry of an earlier term has reached a majority, but is not committed. */
 function describeWithheldCommit({ before, after }: NodeChange, shows?: Shows): string {
   // A run that hides majorities is about something else, and must not give this rule away.
-  if (shows?.majorities === false) return '';
+  if (shows?.majorities === false || shows?.countsOnly) return '';
   const { id, role, currentTerm = 0, commitIndex = 0 } = after;
   if (role !== 'leader') return '';
 
@@ -278,13 +299,16 @@ export function describeTooFewCopies(before: NodeState, after: NodeState, shows?
 
   const holders = findKnownHolders(after, index);
   if (holders.size <= findKnownHolders(before, index).size) return '';
-  const groups = groupsOf(after);
-  if (isMajority(groups, holders)) return '';
 
   const entryName = formatEntryRange(index, index, logOf(after));
+  const count = `${after.id} knows that ${entryName} is on ${formatCount(after, holders)} ${membersOf(after)}.`;
+  if (shows?.countsOnly) return count;
+
+  const groups = groupsOf(after);
+  if (isMajority(groups, holders)) return '';
   const verdict =
     groups.length > 1 ? 'It needs a majority of each group' : 'That is no majority yet';
-  return `${after.id} knows that ${entryName} is on ${formatCount(after, holders)} ${membersOf(after)}. ${verdict}.`;
+  return `${count} ${verdict}.`;
 }
 
 function describeReplacedEntries(
@@ -352,12 +376,14 @@ export function describeConsequence(
 
   // Each kind of change is reported for at most one node.
   const aboutNodes = [
-    changes.map(describeElection),
+    changes.map((change) => describeElection(change, shows)),
     changes.map(describeStepDown),
     changes.map((change) => describeReplacedEntries(change, before)),
-    changes.map((change) => describeCommit(change, after) || describeWithheldCommit(change, shows)),
+    changes.map(
+      (change) => describeCommit(change, after, shows) || describeWithheldCommit(change, shows),
+    ),
   ].map((sentences) => sentences.find(Boolean));
-  const aboutReach = describeReachChange(before, after);
+  const aboutReach = shows?.countsOnly ? '' : describeReachChange(before, after);
 
   // A sentence that begins with "It" must directly follow the sentence that names the node.
   const sentences =

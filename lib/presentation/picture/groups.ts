@@ -26,6 +26,7 @@ import {
   topOf,
 } from './geometry.ts';
 import type { Scene } from './scene.ts';
+import { showsBareCounts } from './scene.ts';
 import type { Font, Shape, Shapes } from './shapes.ts';
 import {
   truncateToPixels,
@@ -101,7 +102,7 @@ export function findLeadingConfiguration(world: World, among = world.nodes): Con
 const nonEmptyZones = (...zones: NodeGrouping['zones']) => zones.filter((zone) => zone.length > 0);
 
 function groupByPartition(scene: Scene, sides: NodeGrouping['zones']): NodeGrouping {
-  const { features, isAsking } = scene;
+  const { features } = scene;
   const { world } = scene.moment;
 
   // Voter groups are in the order of the nodes' names. If the sides are too, few nodes cross over
@@ -113,20 +114,20 @@ function groupByPartition(scene: Scene, sides: NodeGrouping['zones']): NodeGroup
     : sides;
 
   const outlines = features.majorities
-    ? zones.map((side) => outlineSide(world, side, isAsking))
+    ? zones.map((side) => outlineSide(world, side, showsBareCounts(scene)))
     : [];
   return { zones, outlines, isSplit: true };
 }
 
 /** Each side counts by its own configuration. If those differ, two sides can both be a majority. */
-function outlineSide(world: World, nodes: readonly NodeId[], isAsking = false): Outline {
+function outlineSide(world: World, nodes: readonly NodeId[], isBare: boolean): Outline {
   const groups = findLeadingConfiguration(world, nodes);
   const allSidesAgree = islandsOf(world).every((side) =>
     isSameConfiguration(findLeadingConfiguration(world, side), groups),
   );
 
-  // While the reader is guessing, the outline must not reveal whether the side is a majority.
-  if (isAsking) {
+  // A bare outline doesn't say whether the side is a majority.
+  if (isBare) {
     if (allSidesAgree) return { nodes, label: '', look: 'outside' };
     return { nodes, voters: formatGroups(groups), label: 'counts by', look: 'outside' };
   }

@@ -7,6 +7,7 @@ import { pictureColor } from './colors.ts';
 import type { Box } from './geometry.ts';
 import { outlineStyles } from './groups.ts';
 import type { Scene, TwoMajorities } from './scene.ts';
+import { showsBareCounts } from './scene.ts';
 import type { Shape } from './shapes.ts';
 import {
   truncateToPixels,
@@ -29,11 +30,10 @@ const font = { size: 12 };
  * configurations that are both in use. Returns undefined if the picture should have no such panel.
  */
 export function selectShownOverlap(scene: Scene): TwoMajorities | undefined {
-  const { features, moment, isAsking, onlyLogs, twoMajorities } = scene;
+  const { features, moment, onlyLogs, twoMajorities } = scene;
   if (twoMajorities) return twoMajorities;
   if (!features.overlap || !features.logs || onlyLogs) return undefined;
-  // The panel could give away the answer to the reader's question.
-  if (isAsking) return undefined;
+  if (showsBareCounts(scene)) return undefined;
 
   const overlap = findMajorityOverlap(moment);
   if (!overlap) return undefined;

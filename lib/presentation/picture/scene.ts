@@ -79,3 +79,10 @@ export const isNodeMarked = (scene: Scene, id: NodeId): boolean =>
   listSceneMarks(scene).some(
     ({ node, index }) => node === id && (index === undefined || !scene.features.logs),
   );
+
+/**
+ * Whether a picture must not say which nodes are enough. That could give away what the reader is
+ * guessing, or be false of nodes whose quorums are not majorities.
+ */
+export const showsBareCounts = ({ isAsking, moment }: Scene): boolean =>
+  isAsking === true || moment.shows?.countsOnly === true;

@@ -18,6 +18,7 @@ import { outlineStyles } from './groups.ts';
 import { checkIcon } from './icons.ts';
 import type { PlacedNode } from './node.ts';
 import type { Scene } from './scene.ts';
+import { showsBareCounts } from './scene.ts';
 import type { Shape, Shapes } from './shapes.ts';
 import {
   circle,
@@ -63,19 +64,20 @@ export function selectShownTallies({ moment, since, features }: Scene): Tally[] 
 
 export function buildTallyCounts(tally: Tally, scene: Scene): Count[] {
   const { groups, counted } = tally;
-  const { isAsking } = scene;
   const yesesInFlight = findYesesInFlight(tally, scene.moment.world);
-  const isEnough = isMajority(groups, counted) && isTallyConcluded(tally) && !isAsking;
+  const isEnough =
+    isMajority(groups, counted) && isTallyConcluded(tally) && !showsBareCounts(scene);
 
   return groups.map((voters, position) => {
     const jointAge = position === 0 ? 'old' : 'new';
     const age = groups.length === 1 ? undefined : jointAge;
     const title = age ? formatJointTitle(tally, age, scene) : formatTitle(tally, scene);
 
-    // While the reader is guessing what comes next, the bare count must not give it away.
     const count = voters.filter((id) => counted.has(id)).length;
-    const coming = isAsking ? [] : voters.filter((id) => yesesInFlight.has(id));
-    const remark = isAsking ? undefined : explainCount(tally, voters.length, count, coming.length);
+    const coming = scene.isAsking ? [] : voters.filter((id) => yesesInFlight.has(id));
+    const remark = showsBareCounts(scene)
+      ? undefined
+      : explainCount(tally, voters.length, count, coming.length);
     const score = `${count} of ${voters.length}`;
     const verdict = remark ? `${score}, ${remark}` : score;
     return { tally, voters, age, title, verdict, coming, isEnough };
@@ -206,13 +208,13 @@ const measureCount = ({ voters, title, verdict, isEnough }: Count): number =>
     estimatePictureTextWidth(verdict, verdictFont) + (isEnough ? checkIconWidthPx : 0),
   );
 
-function drawCount(count: Count, { moment, isAsking }: Scene): Shapes {
+function drawCount(count: Count, scene: Scene): Shapes {
   const { tally, voters, age, title, verdict, coming, isEnough } = count;
   const paint = chooseVoterColor(tally);
   const voterShapes = voters.toSorted().map((id, position) => {
     const at = { x: (position - (voters.length - 1) / 2) * voterWidthPx, y: 0 };
     const isCounted = tally.counted.has(id);
-    const isStruckOut = !isCounted && moment.world.down.has(id);
+    const isStruckOut = !isCounted && scene.moment.world.down.has(id);
     return [
       drawVoter(id, at, isCounted, paint),
       coming.includes(id) && circle(at, 9.5, stroke(paint, 1.8, '2 4')),
@@ -221,7 +223,7 @@ function drawCount(count: Count, { moment, isAsking }: Scene): Shapes {
   });
 
   const titleColor = age ? outlineStyles[age].paint : pictureColor('text');
-  const pendingColor = isAsking ? 'muted' : 'slow';
+  const pendingColor = showsBareCounts(scene) ? 'muted' : 'slow';
   const verdictColor = pictureColor(isEnough ? 'good' : pendingColor);
   const verdictX = isEnough ? checkIconWidthPx / 2 : 0;
   return [
