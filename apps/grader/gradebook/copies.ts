@@ -1,5 +1,5 @@
-// The package ships with the solutions of its exercises, and an instructor's solution may leak, so a
-// student could hand one in. This file finds verbatim copies of those solutions in a submission,
+// The package ships with the solutions of its exercises, and an instructor's solution may leak, so
+// a student could hand one in. This file finds verbatim copies of those solutions in a submission,
 // and writes notes for the teacher.
 
 import { existsSync } from 'node:fs';
