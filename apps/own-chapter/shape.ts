@@ -163,11 +163,6 @@ const task = fields(
     writes: arrayOf(text),
     given: arrayOf(text),
     note: text,
-    exactResults: fields({
-      function: text,
-      meaning: text,
-      bySize: arrayOf(expecting('a number', Number.isFinite)),
-    }),
   },
 );
 

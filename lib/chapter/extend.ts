@@ -45,7 +45,7 @@ export interface ChapterDefinition<State extends NodeState = NodeState> {
   /** Three hints for each rule that students write, by the rule's name. */
   readonly hints: HintsByRule;
   /** For a rule whose conditions students must work out, what the exercise says instead. */
-  readonly tasks?: Readonly<Record<string, ExerciseTask>>;
+  readonly tasks?: Readonly<Record<string, Omit<ExerciseTask, 'exactResults'>>>;
   /** The Markdown file in the chapter's folder that states the assignment. Students get it. */
   readonly page?: string;
   /** The names of the new or changed rules that students get as they are. */

@@ -32,7 +32,7 @@ interface Import {
  * Matches the left side of `const { rule, refine } = rulesFor<…>`, the statement by which a file
  * gets the functions that define rules.
  */
-export const rulesForPattern = /^const \{.*\}(?= = rulesFor<)/;
+const rulesForPattern = /^const \{.*\}(?= = rulesFor<)/;
 
 const callsRulesFor = (statement: ts.Statement) => rulesForPattern.test(statement.getText());
 
@@ -100,39 +100,21 @@ export function printImports(imports: readonly Import[]): string {
 export function listImports(statement: ts.Statement): Import[] {
   if (!ts.isImportDeclaration(statement) || !statement.importClause) return [];
 
-  const { isTypeOnly, name: defaultName, namedBindings } = statement.importClause;
+  const { importClause } = statement;
+  const { isTypeOnly, namedBindings } = importClause;
   const keyword = isTypeOnly ? 'import type' : 'import';
   const from = statement.moduleSpecifier.getText().slice(1, -1);
-  const imports: Import[] = [];
+  const named = namedBindings && ts.isNamedImports(namedBindings);
+  const bindings = named ? namedBindings.elements : [namedBindings ?? []].flat();
 
-  // Written as `default as helper`, a default import can share a statement with named imports.
-  if (defaultName) {
-    const localName = defaultName.text;
-    imports.push({
-      keyword,
-      specifier: `default as ${localName}`,
-      localName,
-      from,
-      declaration: statement.importClause,
-    });
-  }
+  return [importClause, ...bindings].flatMap((declaration): Import[] => {
+    const localName = declaration.name?.text;
+    if (localName === undefined) return [];
 
-  if (namedBindings) {
-    const bindings = ts.isNamedImports(namedBindings) ? namedBindings.elements : [namedBindings];
-    for (const binding of bindings) {
-      // The tokens lack any comment, as in `a /* … */ as b`.
-      const specifier = binding
-        .getChildren()
-        .map((token) => token.getText())
-        .join(' ');
-      imports.push({
-        keyword,
-        specifier,
-        localName: binding.name.text,
-        from,
-        declaration: binding,
-      });
-    }
-  }
-  return imports;
+    // Written as `default as helper`, a default import can share a statement with named imports.
+    // Any other is put together from its tokens, which leaves out a comment between them.
+    const tokens = declaration.getChildren().map((token) => token.getText());
+    const specifier = declaration === importClause ? `default as ${localName}` : tokens.join(' ');
+    return [{ keyword, specifier, localName, from, declaration }];
+  });
 }

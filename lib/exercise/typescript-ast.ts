@@ -1,5 +1,4 @@
-// Helpers on the TypeScript compiler's syntax tree, for generating and completing exercises. They
-// find the names that statements declare and use. They go by spelling alone, and ignore scopes.
+// Parses a file with the TypeScript compiler, and tells what its statements declare and export.
 
 import ts from 'typescript';
 
@@ -8,16 +7,8 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** Caches the latest syntax tree of each file. */
-const latestTreeByFile = new Map<string, ts.SourceFile>();
-
-export function parseTypeScript({ file, text }: SourceText): ts.SourceFile {
-  const known = latestTreeByFile.get(file);
-  if (known?.text === text) return known;
-  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
-  latestTreeByFile.set(file, source);
-  return source;
-}
+export const parseTypeScript = ({ file, text }: SourceText): ts.SourceFile =>
+  ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
 
 export function listDeclaredNames(statement: ts.Statement): string[] {
   if (ts.isVariableStatement(statement)) {
@@ -37,40 +28,6 @@ function namesBoundBy(name: ts.BindingName): string[] {
   return name.elements.flatMap((each) =>
     ts.isBindingElement(each) ? namesBoundBy(each.name) : [],
   );
-}
-
-/** Collects the names that some code refers to, but not declared names or property names. */
-export function collectUsedNames(node: ts.Node): ReadonlySet<string> {
-  const names = new Set<string>();
-  const visit = (each: ts.Node): void => {
-    const { parent } = each;
-    // In `{ term }`, the name of the property is also that of a variable.
-    const isNameOfParent =
-      'name' in parent && parent.name === each && !ts.isShorthandPropertyAssignment(parent);
-    if (ts.isIdentifier(each) && !isNameOfParent) names.add(each.text);
-    ts.forEachChild(each, visit);
-  };
-  visit(node);
-  return names;
-}
-
-/**
- * Lists the statements that a statement depends on, directly or indirectly. Each helper comes
- * before the helpers that use it.
- */
-export function listHelperStatements(
-  statement: ts.Statement,
-  among: readonly ts.Statement[],
-): ts.Statement[] {
-  const seen = new Set([statement]);
-  const collectHelpers = (user: ts.Statement): ts.Statement[] =>
-    [...collectUsedNames(user)].flatMap((name) => {
-      const helper = among.find((each) => listDeclaredNames(each).includes(name));
-      if (!helper || seen.has(helper)) return [];
-      seen.add(helper);
-      return [...collectHelpers(helper), helper];
-    });
-  return collectHelpers(statement);
 }
 
 export function isExported(statement: ts.Statement): boolean {

@@ -4,11 +4,9 @@ import ts from 'typescript';
 import { buildReferenceRuleSource } from '../../apps/generate/exercises/exercises.ts';
 import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { countTodos } from '../../lib/exercise/gaps.ts';
-import {
-  collectUsedNames,
-  listDeclaredNames,
-  parseTypeScript,
-} from '../../lib/exercise/typescript-ast.ts';
+import { listDeclaredNames, parseTypeScript } from '../../lib/exercise/typescript-ast.ts';
+import { listDescendants } from '../../apps/generate/exercises/parsed-file.ts';
+import { isReference } from '../../apps/generate/exercises/reached-code.ts';
 
 /** Replaces each declaration that has a todo with ours, and adds what ours needs above it. */
 export function solveExercise(chapter: Chapter, text: string): string {
@@ -21,7 +19,12 @@ export function solveExercise(chapter: Chapter, text: string): string {
     if (!declaration) return '';
     if (ts.isImportDeclaration(declaration)) return printImportOf(name, declaration);
 
-    const missing = [...collectUsedNames(declaration)].filter((each) => !present.has(each));
+    const used = new Set(
+      listDescendants(declaration)
+        .filter(isReference)
+        .map((each) => each.text),
+    );
+    const missing = [...used].filter((each) => !present.has(each));
     for (const each of missing) present.add(each);
     return `${missing.map(printWithNeeds).join('')}\n\n${declaration.getText()}`;
   }

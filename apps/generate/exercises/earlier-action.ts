@@ -2,7 +2,7 @@
 // The exercise then starts with a copy of that action, so that a student types only what is new.
 
 import ts from 'typescript';
-import { collectUsedNames, parseTypeScript } from '../../../lib/exercise/typescript-ast.ts';
+import { parseTypeScript } from '../../../lib/exercise/typescript-ast.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { findPackageRuleSource } from '../../../lib/stepper/sources.ts';
 import { listDescendants } from './parsed-file.ts';
@@ -34,26 +34,12 @@ export function copyEarlierStatements(rule: RuleInfo, action: ts.MethodDeclarati
   const isInSolution = (statement: ts.Statement) =>
     solutionStatements.includes(normalizedCodeOf(statement));
   const isCompleteRewrite = !earlier.some(isInSolution);
-  const namesInScope = new Set([
-    ...collectUsedNames(action),
-    ...action.parameters.map(({ name }) => name.getText()),
-  ]);
 
-  const isKept = (statement: ts.Statement) => {
-    if (isInSolution(statement)) return true;
-    // If the solution keeps none of the earlier statements, all of them would mislead.
-    if (isCompleteRewrite) return false;
-
-    // A reply or broadcast that differs from the solution's lacks the new fields of its message.
-    const code = statement.getText();
-    if (/\bact\.(reply|broadcast)\(/.test(code)) return false;
-
-    // Any other statement stays if it compiles here, that is, if all its names are still defined.
-    const isCallbackParameter = (name: string) => code.includes(`(${name}) =>`);
-    return [...collectUsedNames(statement)].every(
-      (name) => namesInScope.has(name) || name in globalThis || isCallbackParameter(name),
-    );
-  };
+  // If the solution keeps none of the earlier statements, all of them would mislead. And a reply or
+  // broadcast that differs from the solution's lacks the new fields of its message.
+  const isKept = (statement: ts.Statement) =>
+    isInSolution(statement) ||
+    (!isCompleteRewrite && !/\bact\.(reply|broadcast)\(/.test(statement.getText()));
 
   // The split strips the two spaces by which an excerpt's body is indented.
   const lines = earlier.flatMap((statement) => {
@@ -61,15 +47,8 @@ export function copyEarlierStatements(rule: RuleInfo, action: ts.MethodDeclarati
     return isKept(statement) ? codeLines : codeLines.map((line) => `// ${line}`);
   });
 
-  const isUnchanged = earlier.map(normalizedCodeOf).join() === solutionStatements.join();
-  return [...lines, '', `// ${chooseInstruction(isUnchanged, earlier.every(isKept))}`];
-}
-
-function chooseInstruction(isUnchanged: boolean, isAllKept: boolean): string {
-  if (isUnchanged) {
-    return "The same code works with this chapter's functions. See what they do, and delete the next line.";
-  }
-  return isAllKept
-    ? 'Above is the earlier action. Change it wherever you need to, and delete the next line.'
-    : 'Above is the earlier action. Rewrite what is commented out, and delete the next line.';
+  const advice = earlier.every(isKept)
+    ? 'Change it wherever you need to'
+    : 'Rewrite what is commented out';
+  return [...lines, '', `// Above is the earlier action. ${advice}, and delete the next line.`];
 }

@@ -5,7 +5,6 @@ import { posix } from 'node:path';
 import ts from 'typescript';
 import { chapterRulesFile, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { listDeclaredNames } from '../../../lib/exercise/typescript-ast.ts';
 import type { Blank } from './blank.ts';
 import { buildBlank } from './blank.ts';
 import { wrapAsComment } from './exercise-comments.ts';
@@ -13,7 +12,7 @@ import { listImportsFromSolution } from './own-chapter/definition.ts';
 import { ownInfoOf, readOwnSolution } from './own-chapter/solution.ts';
 import type { ParsedFile } from './parsed-file.ts';
 import { keyOf } from './parsed-file.ts';
-import { findContainer, findNestedContainer, isOptionalPart, listMembers } from './reached-code.ts';
+import { findContainer, isOptionalPart } from './reached-code.ts';
 
 export interface OwnBlank {
   readonly text: string;
@@ -73,39 +72,26 @@ function formatHeader(chapter: Chapter): string {
   ].join('\n');
 }
 
+/** Names each shared value. Of an object or a class, it names the shared members instead. */
 function listSharedHelpers(file: ParsedFile, { kept, answers }: Blank): string[] {
   const isShared = (part: ts.Node) => kept.has(part) && answers.has(part);
 
-  // An object isn't shared as such: the given code may use one member, and an answer another.
-  const listPaths = (path: string, container: ReturnType<typeof findContainer>): string[] => {
-    const members = container ? listMembers(container) : [];
-    if (members.length === 0) return [path];
+  const listPaths = (node: ts.Node, path: readonly string[]): string[] => {
+    if (ts.isTypeNode(node) || (isOptionalPart(node) && !isShared(node))) return [];
 
-    return members.flatMap((member) => {
-      const key = keyOf(member);
-      if (key === undefined) return ts.isConstructorDeclaration(member) ? [`new ${path}`] : [path];
-      if (isOptionalPart(member) && !isShared(member)) return [];
-      return listPaths(`${path}.${key}`, findNestedContainer(file, member));
-    });
+    const name =
+      'name' in node && !ts.isExpression(node) ? keyOf(node as ts.NamedDeclaration) : undefined;
+    const ownPath = name === undefined ? path : [...path, name];
+    const value = 'initializer' in node ? (node.initializer as ts.Node | undefined) : undefined;
+    const hasMembers = ts.isClassLike(node) || (value && findContainer(file, value));
+    const isLeaf = ts.isFunctionLike(node) || (name !== undefined && !hasMembers);
+    if (isLeaf) return [ownPath.join('.')];
+
+    return node.getChildren().flatMap((child) => listPaths(child, ownPath));
   };
 
-  const paths = file.source.statements.filter(isShared).flatMap((statement): string[] => {
-    if (ts.isInterfaceDeclaration(statement) || ts.isTypeAliasDeclaration(statement)) return [];
-    if (ts.isClassDeclaration(statement)) return listPaths(statement.name?.text ?? '', statement);
-
-    const [declaration] = ts.isVariableStatement(statement)
-      ? statement.declarationList.declarations
-      : [];
-    if (declaration?.initializer && ts.isIdentifier(declaration.name)) {
-      return listPaths(declaration.name.text, findContainer(file, declaration.initializer));
-    }
-    if (declaration && ts.isObjectBindingPattern(declaration.name)) {
-      const elements = declaration.name.elements.filter(
-        (each) => !isOptionalPart(each) || isShared(each),
-      );
-      return elements.map(({ name }) => name.getText());
-    }
-    return listDeclaredNames(statement);
-  });
-  return [...new Set(paths)];
+  return file.source.statements
+    .filter(isShared)
+    .filter((each) => !ts.isInterfaceDeclaration(each) && !ts.isTypeAliasDeclaration(each))
+    .flatMap((statement) => listPaths(statement, []));
 }

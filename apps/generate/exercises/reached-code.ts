@@ -165,7 +165,7 @@ export function findContainer(file: ParsedFile, wrapped: ts.Node): Container | u
 const isContainer = (node: ts.Node): node is Container =>
   ts.isObjectLiteralExpression(node) || ts.isClassLike(node);
 
-export const findNestedContainer = (file: ParsedFile, member: ts.Node): Container | undefined =>
+const findNestedContainer = (file: ParsedFile, member: ts.Node): Container | undefined =>
   ts.isPropertyAssignment(member) ? findContainer(file, member.initializer) : undefined;
 
 /** Splits `object.key` or `object['key']`. */

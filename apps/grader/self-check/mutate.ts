@@ -3,11 +3,9 @@
 
 import ts from 'typescript';
 import { countTodos } from '../../../lib/exercise/gaps.ts';
-import {
-  listHelperStatements,
-  listDeclaredNames,
-  parseTypeScript,
-} from '../../../lib/exercise/typescript-ast.ts';
+import { listDeclaredNames, parseTypeScript } from '../../../lib/exercise/typescript-ast.ts';
+import { parseFile } from '../../generate/exercises/parsed-file.ts';
+import { findReachedCode } from '../../generate/exercises/reached-code.ts';
 
 /** `code` replaces a syntax node. `label` stands for it in the mutant's name. */
 interface Edit {
@@ -136,17 +134,17 @@ export const mutateFile = (text: string) => mutateDeclarations(statementsOf(text
 /** The text of each mutant, by a name such as `countVote.when: reply.voteGranted → true`. */
 export function mutateAnswer(exercise: string, answer: string): Map<string, string> {
   const blankStatements = statementsOf(exercise);
-  const answerStatements = statementsOf(answer);
+  const answerFile = parseFile('exercise.ts', answer);
+  const answerStatements = answerFile.source.statements;
 
   const namesWithTodo = blankStatements
     .filter((statement) => countTodos(statement.getText()) > 0)
     .flatMap(listDeclaredNames);
-  const writtenByStudent = answerStatements
-    .filter((statement) =>
-      listDeclaredNames(statement).some((name) => namesWithTodo.includes(name)),
-    )
-    .flatMap((statement) => [statement, ...listHelperStatements(statement, answerStatements)]);
-  const mutants = mutateDeclarations(new Set(writtenByStudent));
+  const assigned = answerStatements.filter((statement) =>
+    listDeclaredNames(statement).some((name) => namesWithTodo.includes(name)),
+  );
+  const reached = findReachedCode(answerFile, assigned);
+  const mutants = mutateDeclarations(answerStatements.filter((each) => reached.has(each)));
 
   // An edit that also fits the blank exercise is to a line that we supply.
   for (const name of mutateDeclarations(blankStatements).keys()) mutants.delete(name);
