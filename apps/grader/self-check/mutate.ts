@@ -144,7 +144,8 @@ export function mutateAnswer(exercise: string, answer: string): Map<string, stri
     listDeclaredNames(statement).some((name) => namesWithTodo.includes(name)),
   );
   const reached = findReachedCode(answerFile, assigned);
-  const mutants = mutateDeclarations(answerStatements.filter((each) => reached.has(each)));
+  const used = answerStatements.filter((each) => reached.has(each));
+  const mutants = mutateDeclarations(new Set([...assigned, ...used]));
 
   // An edit that also fits the blank exercise is to a line that we supply.
   for (const name of mutateDeclarations(blankStatements).keys()) mutants.delete(name);
