@@ -62,6 +62,7 @@ import {
 import {
   assertBlankEarnsNothing,
   assertChapterIsSound,
+  warnOfExcusedRuns,
 } from '../../grader/self-check/self-check.ts';
 import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
 import { findDebuggableFile } from '../../grader/submission/single-file.ts';
@@ -393,6 +394,10 @@ async function gradeSolution(
   const seed = chooseSeed(await loadCourse(flags.course, [], flags.seed));
   for (const chapter of submission.chapters) assertChapterIsSound(chapter, seed);
 
+  // Our own tests look for gaps in the book's chapters.
+  const givenByPath = submission.chapters.filter(({ folder }) => folder !== undefined);
+  for (const chapter of givenByPath) warnOfExcusedRuns(chapter);
+
   const course = await loadCourseAndWarn(flags, submission.chapters);
   assertOutputsWritable(flags, runsFolder);
   for (const chapter of submission.chapters) {
@@ -411,16 +416,13 @@ async function gradeSolution(
   const outcome = publishReport(report, flags, runsFolder, (color) =>
     formatTextReport(redactHiddenTests(report), { color }),
   );
-
-  // Our own tests grade the mutants of the book's chapters.
-  const mutated = submission.chapters.filter(({ folder }) => folder);
-  if (mutated.length === 0 || !outcome.ok || !isForTerminal(flags)) return outcome;
+  if (givenByPath.length === 0 || !outcome.ok || !isForTerminal(flags)) return outcome;
 
   // The mutants take a while, so the grade comes first.
   process.stdout.write(outcome.text);
   const { describeSurvivors } = await import('../../grader/self-check/surviving-mutants.ts');
   let text = '';
-  for (const chapter of mutated) {
+  for (const chapter of givenByPath) {
     text += await describeSurvivors(chapter, { course, workers, seed });
   }
   return { ...outcome, text };

@@ -1,10 +1,11 @@
 // Checks a chapter that an instructor has written, before students get it: the solution must pass
 // every built-in test, no assigned rule may be free to skip, and the blank (the exercise with its
-// todos) must load and earn nothing. Each function throws a UsageError that lists what is wrong.
+// todos) must load and earn nothing. Each `assert…` throws a UsageError that lists what is wrong.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { readBlank } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { listExcusedRuns } from '../../../lib/grader/judge/safety-runs.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
@@ -51,6 +52,16 @@ function assertTestsFitSolution(chapter: Assignment, base: Chapter, seed: number
       `In ${chapter.name}, a student can get full built-in points without doing all the work:\n${formatList(shortcuts)}\nIn chapter.ts, add a goal, a check, or an attack that fails in that case. A test in course.ts is not enough, because \`watch\` would still call the exercise solved.`,
     );
   }
+}
+
+/** Names the inherited runs that don't count because the solution fails them. That is no fault. */
+export function warnOfExcusedRuns(chapter: Assignment): void {
+  const lines = listExcusedRuns(chapter).map(({ name, problem }) => `${name}: ${problem}`);
+  if (lines.length === 0) return;
+
+  console.error(
+    `The solution of ${chapter.name} fails these inherited runs, so they cost no student points:\n${formatList(lines)}\nIf your variant should work in such a run, correct the solution or the check.\n`,
+  );
 }
 
 /** Grades the blank as if a student had handed it in. Does nothing for a chapter of the book. */

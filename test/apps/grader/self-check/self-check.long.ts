@@ -13,6 +13,7 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
 import { runCliIn } from '../../cli/command.ts';
 import { createFolderWith } from '../handed-in.ts';
+import { witnessFiles } from '../witness.ts';
 
 const witness = join(packageRoot, 'test/cases/own-chapter/21-witness');
 const course = createFolderWith({});
@@ -40,11 +41,28 @@ function checkCopy(...edits) {
   return runCliIn(dirname(copy), [...args, '--format', 'tap']);
 }
 
-test('the witness and the example pass', (t) => {
-  for (const chapter of [witness, example]) {
-    const { status, stderr } = checkCopy(chapter);
-    t.equal(status, 0, stderr);
-  }
+test('the example passes', (t) => {
+  const { status, stderr } = checkCopy(example);
+
+  t.equal(status, 0, stderr);
+  t.doesNotMatch(stderr, /fails these inherited runs/);
+  t.end();
+});
+
+test("a dropped goal's runs that the solution fails are named, and the chapter passes", (t) => {
+  // Only the goal `steady-leader` has runs with seven nodes.
+  const check = `unsafe(everyStep({
+    name: 'Seven', paper: 'P', says: 'S.',
+    breaks: ({ state }) => (state.peers.length === 6 ? ['there are seven', 'that is too many'] : undefined),
+  }), 'H.'),`;
+  const files = witnessFiles((text) =>
+    text.replace('without: [', "$& 'steady-leader',").replace('checks: [', `$& ${check}`),
+  );
+
+  const { status, stderr } = checkCopy(join(createFolderWith(files), '21-witness'));
+
+  t.equal(status, 0, stderr);
+  t.match(stderr, /fails these inherited runs, .*\n {2}election-quorums \d+: The check 'Seven'/);
   t.end();
 });
 
