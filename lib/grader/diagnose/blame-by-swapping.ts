@@ -5,6 +5,7 @@
 // picked to show to the student. `evidence.ifCheap` runs an optional refinement, and returns
 // undefined if it takes too many steps. A "replay" returns true if a node fails its run.
 
+import type { Chapter } from '../../chapter/scenario.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
@@ -44,7 +45,7 @@ interface Cure {
  * state, or if swapping doesn't cure the run.
  */
 export function blameBySwapping(
-  reference: RuleNode,
+  { node: reference, tasks, isSecret }: Chapter,
   node: RaftNode,
   submittedRules: ByRule,
   evidence: BlameInput,
@@ -63,7 +64,11 @@ export function blameBySwapping(
     const singleReplay = { ...evidence, replays: [replay] };
     return findCause(lenientReference, node, submittedRules, singleReplay, cause.rule);
   });
-  return causeInAction?.rule === cause.rule ? causeInAction : cause;
+  if (causeInAction?.rule === cause.rule) return causeInAction;
+
+  // A task hides the names of the solution's conditions, and students read this verdict.
+  const { condition: _condition, lacksCondition: _lacksCondition, ...withoutName } = cause;
+  return isSecret && tasks?.[cause.rule]?.when ? withoutName : cause;
 }
 
 /**

@@ -184,7 +184,7 @@ function swapRules(
       ifCheap: (task) => budget.runOnSeparateBudget(task, stepsToImprove),
     };
     return budget.runUnlessSpent(() => ({
-      cause: blameBySwapping(assignment.node, node, rules, evidence),
+      cause: blameBySwapping(assignment, node, rules, evidence),
     }));
   };
 
@@ -216,7 +216,7 @@ function swapRules(
   const evidence = { ...truncated, replays };
   return {
     truncated,
-    cause: budget.runUnlessSpent(() => blameBySwapping(assignment.node, node, rules, evidence)),
+    cause: budget.runUnlessSpent(() => blameBySwapping(assignment, node, rules, evidence)),
   };
 }
 
