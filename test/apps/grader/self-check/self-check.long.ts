@@ -180,8 +180,8 @@ test('a blank that earns points is refused, with the tests that it passes', asyn
 });
 
 test('the example keeps every check of its base, and its rules fire in most inherited runs', (t) => {
-  const { node, rubric, hints, own } = loadOwnChapter(example);
-  const plans = planRuns(own.base, 1);
+  const { node, rubric, hints, base } = loadOwnChapter(example);
+  const plans = planRuns(base, 1);
 
   const firedByRun = plans.map((plan) => {
     const fired = new Set();
@@ -194,7 +194,7 @@ test('the example keeps every check of its base, and its rules fire in most inhe
     return fired;
   });
 
-  t.deepEqual(rubric.checks, own.base.rubric.checks);
+  t.deepEqual(rubric.checks, base.rubric.checks);
   for (const rule of Object.keys(hints)) {
     const count = firedByRun.filter((fired) => fired.has(rule)).length;
     t.ok(count > plans.length / 2, `${rule} fires in ${count} of ${plans.length} runs`);
