@@ -13,8 +13,8 @@ export type TextsByPath = Readonly<Record<string, string>>;
 export interface ExerciseTexts {
   /** The exercise, and every file that it imports. */
   readonly files: TextsByPath;
-  /** Our solution, which supplies the rules that the student has not written yet. */
-  readonly filling: SourceText;
+  /** Our solution, at the exercise's path. The editor's completions look up names in it. */
+  readonly solution: SourceText;
 }
 
 /** One name that a file imports. */

@@ -165,7 +165,7 @@ export function extractFromSolution(chapter: Chapter, isWanted: (name: string) =
   return `${[printReachedImports(file, reached), ...declarations].join('\n\n')}\n`;
 }
 
-/** Returns the code that fills the gaps of an exercise: the solution without its variants. */
+/** Returns a chapter's solution without its variants, as one file at the exercise's path. */
 export function buildReferenceRuleSource(chapter: Chapter): SourceText {
   const { leftOut } = classifySolutionExports(chapter);
   return {

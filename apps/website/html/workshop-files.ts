@@ -47,8 +47,7 @@ export function buildExerciseData(chapter: Chapter): ExerciseData {
 
   return {
     files: readImportedFiles(referenceSource),
-    // This is our own code for the gaps.
-    filling: referenceSource,
+    solution: referenceSource,
     lessons,
     // These are the functions and fields that the student can use.
     needs: listExerciseApiEntries(chapter).map(({ signature, says }) => ({ signature, says })),
@@ -63,10 +62,10 @@ function readPointsByTest(chapter: Chapter): Record<string, number> {
   );
 }
 
-/** The capstone is a whole Raft from a starter file, so no rules of ours fill its gaps. */
+/** The capstone is a whole Raft from a starter file, which takes the place of a solution. */
 export function buildCapstoneData(): ExerciseData {
   const starter = { file: capstoneStarter, text: readPackageFile(capstoneStarter) };
-  return { files: readImportedFiles(starter), filling: starter, lessons: {}, needs: [] };
+  return { files: readImportedFiles(starter), solution: starter, lessons: {}, needs: [] };
 }
 
 // Links become plain text. The workshop links to the lesson, where the reader can follow them.

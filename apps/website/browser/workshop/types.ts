@@ -103,7 +103,7 @@ function complete(text: string, offset: number): readonly Completion[] {
 }
 
 function openExercise(exercise: ExerciseTexts, standardLibrary: TextsByPath): void {
-  solution = exercise.filling;
+  solution = exercise.solution;
   files = exercise.files;
 
   const chapterFiles = Object.entries(files).filter(([path]) => path.startsWith('chapters/'));
