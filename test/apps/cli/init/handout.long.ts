@@ -120,6 +120,17 @@ test('a missing picture is refused, and leaves no handout', (t) => {
   t.end();
 });
 
+test('`watch` points to the page even if the blank exercise begins with a lost attack', (t) => {
+  const course = createEmptyFolder(t);
+  runCliIn(course, ['init', '.', '--course']);
+  runCliIn(course, ['init', 'handout', '--chapter', '20-commit-notice']);
+
+  const { stdout } = runCliIn(join(course, 'handout'), ['watch', '20', '--once']);
+
+  t.match(stdout, /The assignment: chapters\/20-commit-notice\/README\.md\n+✗ Attack 1/);
+  t.end();
+});
+
 test("`init` doesn't call the example's solution private, even under another name", (t) => {
   const course = createEmptyFolder(t);
   runCliIn(course, ['init', '.', '--course']);
