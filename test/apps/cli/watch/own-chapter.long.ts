@@ -243,11 +243,10 @@ test("plain `watch` checks the handout's chapter, and `progress` gives the comma
   t.end();
 });
 
-test("`watch` refuses `--bug`, `--own`, and the author's folder, and says why", (t) => {
+test("`watch` refuses `--bug` and the author's folder, and says why", (t) => {
   for (const [args, expected] of [
-    [['21', '--bug'], /`--bug` works only with the notebook's chapters/],
-    [['21', '--own'], /`--own` works only with the notebook's chapters/],
-    [[witness.authorFolder], /no exercise to watch.*grade --solution --chapter/],
+    [['21', '--bug'], /21-witness has no planted bug/],
+    [[witness.authorFolder], /but no exercise\..*grade --solution --chapter/],
   ]) {
     const { status, text } = witness.run('watch', ...args, '--once');
     t.equal(status, 2);
