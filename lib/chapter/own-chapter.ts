@@ -4,10 +4,9 @@
 // chapter's files are. apps/own-chapter/load.ts loads it, as a `Chapter` like any other.
 
 import { existsSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { readSavedText } from '../files/read-text.ts';
 import { packageRoot } from '../files/root.ts';
-import { quoteForShell } from '../terminal/format-command.ts';
 import { exerciseFile } from './files.ts';
 import type { Chapter } from './scenario.ts';
 
@@ -45,13 +44,3 @@ export const readChapterFile = (chapter: Chapter, file: string): string =>
 /** Returns the exercise as students get it. */
 export const readBlank = (chapter: Chapter): string =>
   chapter.readBlank?.() ?? readChapterFile(chapter, exerciseFile(chapter));
-
-/** The path of a chapter's folder, as a command takes it from the current folder. */
-export function formatChapterPath(folder: string): string {
-  const path = relative('', folder) || '.';
-  return path.replace(/^-/, './-');
-}
-
-/** A trace never decides which code runs, so a command that takes one must name the folder, too. */
-export const listChapterFlags = ({ folder }: Pick<Chapter, 'folder'>): string[] =>
-  folder === undefined ? [] : ['--chapter', quoteForShell(formatChapterPath(folder))];

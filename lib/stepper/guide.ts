@@ -4,7 +4,7 @@
 
 import { join } from 'node:path';
 import { parseChapterNumber, exerciseFile } from '../chapter/files.ts';
-import { formatChapterPath } from '../chapter/own-chapter.ts';
+import { formatChapterPath } from '../terminal/chapter-path.ts';
 import { applyStyle, wrapToColumns } from '../terminal/text.ts';
 import { formatCommand, quoteForShell } from '../terminal/format-command.ts';
 import { joinLineBlocks } from '../trace/format-values.ts';

@@ -2,7 +2,7 @@
 // A trace is a recorded run, which can be opened or replayed later.
 
 import { existsSync } from 'node:fs';
-import { listChapterFlags } from '../chapter/own-chapter.ts';
+import { listChapterFlags } from '../terminal/chapter-path.ts';
 import { formatCommand } from '../terminal/format-command.ts';
 import { writeTrace } from '../trace/files.ts';
 import { addChallengeStory } from './open-challenge.ts';

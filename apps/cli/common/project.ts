@@ -4,11 +4,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
-import { formatChapterPath, resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
+import { resolveChapterFile } from '../../../lib/chapter/own-chapter.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
+import { formatChapterPath } from '../../../lib/terminal/chapter-path.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import {
   isRunByNpmScript,

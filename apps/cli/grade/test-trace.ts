@@ -4,7 +4,7 @@
 
 import { existsSync } from 'node:fs';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
-import { isOwnChapterName, listChapterFlags } from '../../../lib/chapter/own-chapter.ts';
+import { isOwnChapterName } from '../../../lib/chapter/own-chapter.ts';
 import { findReplayMismatch } from '../../../lib/chapter/replay.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../lib/chapter/scenario.ts';
@@ -20,6 +20,7 @@ import { readTrace } from '../../../lib/trace/files.ts';
 import { describeReplayMismatch } from '../../../lib/trace/mismatch.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { chapterIn } from '../../../chapters/myths/myths.ts';
+import { listChapterFlags } from '../../../lib/terminal/chapter-path.ts';
 import { resolveExercisePath } from '../common/project.ts';
 
 /** A node that replays a trace, and its name in the output. */

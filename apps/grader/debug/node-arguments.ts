@@ -1,7 +1,7 @@
 // Names a student's node in a `run` command that we print.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import { listChapterFlags } from '../../../lib/chapter/own-chapter.ts';
+import { listChapterFlags } from '../../../lib/terminal/chapter-path.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import type { ProgramFlags } from '../submission/programs.ts';
 
