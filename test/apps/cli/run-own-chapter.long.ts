@@ -1,11 +1,13 @@
 // `run` with an instructor's own chapter, with its handout, and with its traces. Opening a trace
 // must not run the code of a chapter that the user has not named.
 
-import { appendFileSync, existsSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
+import { chapterNamed } from '../../support.ts';
 import { copyWitness } from '../own-chapter/witness.ts';
 import { runCliIn } from './command.ts';
+import { solutionText } from './solutions.ts';
 
 const traceName = 'traces/commits-with-witness.trace.jsonl';
 
@@ -44,14 +46,24 @@ test('`--out` with a folder writes a trace and a walkthrough whose pictures exis
   t.end();
 });
 
-test("flags that need one of the book's chapters are refused", (t) => {
-  const home = createCourse(t);
+test('`--challenge` is refused for a chapter that has none', (t) => {
+  const { status, stderr } = runCliIn(createCourse(t), ['run', '21-witness', '--challenge']);
 
-  for (const flag of ['--own', '--challenge']) {
-    const { status, stderr } = runCliIn(home, ['run', '21-witness', flag]);
-    t.equal(status, 2);
-    t.match(stderr, /works only with the book's chapters/);
-  }
+  t.equal(status, 2);
+  t.match(stderr, /There are no challenges in Chapter 21/);
+  t.end();
+});
+
+test("`--own` builds a handout's exercise on the student's earlier exercises", (t) => {
+  const project = createHandout(t);
+  const runWithOwnCode = () => runCliIn(project, ['run', '21', '--own']).stdout;
+  t.match(runWithOwnCode(), /Your code is in 0 of/);
+
+  mkdirSync(join(project, 'chapters/03-voting'));
+  const solved = solutionText(chapterNamed('03-voting'));
+  writeFileSync(join(project, 'chapters/03-voting/exercise.ts'), solved);
+
+  t.match(runWithOwnCode(), /Your code is in [1-9] of/);
   t.end();
 });
 
