@@ -13,7 +13,7 @@ import { ThrownError } from '../../student-code/errors.ts';
 import { JsonNode } from '../../student-code/json-node.ts';
 import { Lookahead } from './lookahead.ts';
 import { VerdictBuilder, buildPlayedSchedule } from './verdict-builder.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { planRuns } from './plans.ts';
 import type { RunOutcome } from './play.ts';
 import { playPlan, selectChecksForNode } from './play.ts';

@@ -12,7 +12,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { leaderWithinMs, waitFor } from '../../trials/drivers/expectations.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { missGoal, MissedGoalError, firstNodeIds, nodesExcept } from '../../trials/trial.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { playPlan } from './play.ts';
 import { publicNodeOf } from './reference.ts';
 import type { LivenessFailure } from './verdict.ts';

@@ -10,7 +10,7 @@ import type { Property } from '../../checks/property.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Abilities } from '../../trials/trial.ts';
 import { ValidatingNode } from '../contract/contract.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { planRuns } from './plans.ts';
 import type { PlayPlanOptions, RunOutcome } from './play.ts';
 import { selectChecksForPlan, hasEndedCleanly, playPlan } from './play.ts';

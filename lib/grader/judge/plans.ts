@@ -3,8 +3,6 @@
 // scenarios of its lessons. Nearly all plans are the same for every seed of the grading, so that a
 // mistake always costs the same points.
 
-import type { Property } from '../../checks/property.ts';
-import type { Start } from '../../cluster/cluster.ts';
 import { randomFrom } from '../../cluster/random.ts';
 import { Run } from '../../cluster/run.ts';
 import type { Act } from '../../cluster/step.ts';
@@ -17,35 +15,11 @@ import type { Chapter, Scenario } from '../../chapter/scenario.ts';
 import { listAllScenarios, recordScenario } from '../../chapter/scenario.ts';
 import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
-import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
+import type { Abilities } from '../../trials/trial.ts';
+import type { Plan } from './plan.ts';
 import { publicNodeOf } from './reference.ts';
 import { runPolicies } from './run-policies.ts';
 import { planSafetyRuns } from './safety-runs.ts';
-
-/**
- * run-policies.ts says what counts in each kind of run. Besides the rubric's kinds, there are
- * `drawn` runs, which depend on the grading's seed, to keep a node from memorizing the others.
- */
-export type RunKind = GradedRun['kind'] | 'drawn';
-
-/** The script and the seed of one run, which can be played with any node. */
-export interface Plan {
-  readonly kind: RunKind;
-  readonly script: ShortRun;
-  readonly seed: number;
-  /** What the script may ask of the nodes, such as to restart. The default is the rubric's. */
-  readonly abilities?: Abilities;
-  /** What is on the disks at the start. */
-  readonly start?: Start;
-  /** The goal that is missed if something does not happen in time. */
-  readonly goal?: Trial;
-  /** Whether the run is played after the other fixed runs, and left out of a smoke test. */
-  readonly isExtra?: true;
-  /** Properties that a correct node may violate in this run. */
-  readonly unchecked?: readonly Property[];
-  /** The plan's position in the result of `planRuns`, if only some plans were picked. */
-  readonly place?: number;
-}
 
 /** Lists the plans of an assignment and of the assignments that it includes, without repeats. */
 export function planRuns(assignment: Assignment, seed: number): Plan[] {

@@ -15,7 +15,7 @@ import type { Rubric } from '../../chapter/rubric.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { findFloodReason, MissedGoalError, createTrialRun } from '../../trials/trial.ts';
 import { rethrowIfFromChapter } from './chapter-code.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { runPolicies } from './run-policies.ts';
 
 /** Ends a run early for a reason other than a missed deadline, such as too many exceptions. */

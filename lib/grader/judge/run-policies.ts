@@ -2,7 +2,7 @@
 // node. A "limit" is a bound on the time, memory, or size that a node may use. A "flood" is a run
 // that is stopped for too many messages. docs/grader.md describes the runs for teachers.
 
-import type { RunKind } from './plans.ts';
+import type { RunKind } from './plan.ts';
 
 interface RunPolicy {
   /** The checks that watch the run. */

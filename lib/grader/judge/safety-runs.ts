@@ -8,7 +8,7 @@
 import type { Assignment } from '../../chapter/assignment.ts';
 import { describeViolationFacts } from '../../checks/property.ts';
 import { ChapterCodeError } from './chapter-code.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { nameOfRun, playPlan, selectChecksForNode, selectChecksForPlan } from './play.ts';
 
 export interface ExcusedRun {

@@ -5,7 +5,7 @@
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Verdict } from './verdict.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import { planRuns } from './plans.ts';
 import { playPlan } from './play.ts';
 

@@ -11,7 +11,7 @@ import { isAboutSafety } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { ShortRun, Trial } from '../../trials/trial.ts';
 import { MissedGoalError } from '../../trials/trial.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 import type { RunOutcome } from './play.ts';
 import { FloodError } from './play.ts';
 import { runPolicies } from './run-policies.ts';

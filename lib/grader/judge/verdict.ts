@@ -8,7 +8,7 @@ import type { Check } from '../../checks/stakes.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Symptom } from '../../trials/symptoms.ts';
 import type { Expectation, ShortRun, Trial } from '../../trials/trial.ts';
-import type { Plan } from './plans.ts';
+import type { Plan } from './plan.ts';
 
 export interface Verdict {
   /** How the node breaks the contract, such as by misnaming a field. If set, every test fails. */

@@ -12,7 +12,7 @@ import { isAboutSafety } from '../../checks/stakes.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { Trial } from '../../trials/trial.ts';
 import { MissedGoalError } from '../../trials/trial.ts';
-import type { Plan } from '../judge/plans.ts';
+import type { Plan } from '../judge/plan.ts';
 import { planRuns } from '../judge/plans.ts';
 import type { RunOutcome } from '../judge/play.ts';
 import { playPlan, selectChecksForNode } from '../judge/play.ts';

@@ -2,7 +2,8 @@
 // A "plan" is the script and the seed of one run. This file must be loaded before the grader, so
 // tools/run-tests.ts imports it, and short-gradings.ts has other processes preload it.
 
-import type { Plan, planRuns } from '../../../lib/grader/judge/plans.ts';
+import type { Plan } from '../../../lib/grader/judge/plan.ts';
+import type { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { wrapExport } from '../../wrap-export.ts';
 
 /** Whether gradings in this thread are short. */
