@@ -143,7 +143,7 @@ function printContents(folder: string, chapter: Chapter, { page, sharedHelpers }
     );
   }
 
-  console.log("Students can read chapter.ts, and the names of the conditions that no task hides.");
+  console.log('Students can read chapter.ts, and the names of the conditions that no task hides.');
   if (sharedHelpers.length > 0) {
     const names = list(sharedHelpers.map((name) => `\`${name}\``));
     console.log(`They also get ${names}, which both an assigned rule and the given code use.`);
