@@ -14,6 +14,7 @@ import type { RuleNode } from '../../rules/node.ts';
 import type { ConditionExplanation } from '../../rules/step.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { LimitError } from '../../student-code/errors.ts';
+import { hasSecretConditions } from '../judge/reference.ts';
 import type { CauseBySwapping, BlameInput, HandledStep, FailsOnReplay } from './evidence.ts';
 import { replaySteps } from './evidence.ts';
 import type { RuleDifference } from './rule-mixer.ts';
@@ -45,7 +46,25 @@ interface Cure {
  * state, or if swapping doesn't cure the run.
  */
 export function blameBySwapping(
-  { node: reference, tasks, isSecret }: Chapter,
+  chapter: Chapter,
+  node: RaftNode,
+  submittedRules: ByRule,
+  evidence: BlameInput,
+): CauseBySwapping | undefined {
+  const cause = findDeepestCause(chapter.node, node, submittedRules, evidence);
+  return cause && omitSecretConditions(chapter, cause);
+}
+
+/** Students read the verdict, in which either suspect may come first. */
+function omitSecretConditions(chapter: Chapter, cause: CauseBySwapping): CauseBySwapping {
+  const { condition: _condition, lacksCondition, ...withoutName } = cause;
+  const shown = lacksCondition && hasSecretConditions(chapter, cause.rule) ? withoutName : cause;
+  if (!cause.alternative) return shown;
+  return { ...shown, alternative: omitSecretConditions(chapter, cause.alternative) };
+}
+
+function findDeepestCause(
+  reference: RuleNode,
   node: RaftNode,
   submittedRules: ByRule,
   evidence: BlameInput,
@@ -64,11 +83,7 @@ export function blameBySwapping(
     const singleReplay = { ...evidence, replays: [replay] };
     return findCause(lenientReference, node, submittedRules, singleReplay, cause.rule);
   });
-  if (causeInAction?.rule === cause.rule) return causeInAction;
-
-  // A task hides the names of the solution's conditions, and students read this verdict.
-  const { condition: _condition, lacksCondition: _lacksCondition, ...withoutName } = cause;
-  return isSecret && tasks?.[cause.rule]?.when ? withoutName : cause;
+  return causeInAction?.rule === cause.rule ? causeInAction : cause;
 }
 
 /**

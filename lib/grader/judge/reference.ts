@@ -19,6 +19,10 @@ export const hasSolution = ({ recorded }: Chapter): boolean => recorded === unde
  */
 export const publicNodeOf = (chapter: Chapter): RuleNode => (chapter.base ?? chapter).node;
 
+/** Whether a task hides the conditions of the solution's rule, so that no feedback may name one. */
+export const hasSecretConditions = ({ isSecret, tasks }: Chapter, rule: string): boolean =>
+  isSecret === true && tasks?.[rule]?.when !== undefined;
+
 /** Says what a handout runs in place of the `unwritten` rules. Undefined outside a handout. */
 export function describeStandIns(
   chapter: Chapter,
