@@ -65,21 +65,39 @@ function makeConstant(node: ts.Node): Edit[] {
   return isCondition ? [{ code: 'true' }, { code: 'false' }] : [];
 }
 
+/** Matches a node's ID, as in `reply.from` or `me.votedFor`. Nobody compares those by order. */
+const nodeIdPattern = /\.(id|from|to|leaderId|votedFor)$/;
+
 /**
  * Replaces a comparison's operator, unless it compares with a string, null, or undefined. The
- * compiler refuses `log.termAt(index) < term`, and a student's cure is `?? 0`, so the mutant has
- * that, too.
+ * compiler accepts `log.termAt(index) === term`, but refuses it with `<`. A student's cure is
+ * `?? 0`, so the mutant has that, too.
  */
 function shiftComparison(node: ts.Node): Edit[] {
   if (!ts.isBinaryExpression(node) || ts.isStringLiteral(node.right)) return [];
   if (['null', 'undefined'].includes(node.right.getText())) return [];
+  if ([node.left, node.right].some((side) => nodeIdPattern.test(side.getText()))) return [];
 
+  const isEquality = ['===', '!=='].includes(operatorOf(node));
   const orZero = (side: ts.Node) =>
-    ts.isNumericLiteral(side) ? side.getText() : `(${side.getText()} ?? 0)`;
+    isEquality && !ts.isNumericLiteral(side) ? `(${side.getText()} ?? 0)` : side.getText();
   return (shiftedComparisons[operatorOf(node)] ?? []).map((operator) => ({
     code: `${orZero(node.left)} ${operator} ${orZero(node.right)}`,
     label: operator,
   }));
+}
+
+/**
+ * Turns `copy?.term === me.currentTerm` into `copy != null`. With `true` in its place, the code
+ * that follows would throw on a missing `copy`, and the tests would seem to notice the wrong term.
+ */
+function checkOnlyPresence(node: ts.Node): Edit[] {
+  if (!ts.isBinaryExpression(node) || operatorOf(node) !== '===') return [];
+
+  return [node.left, node.right]
+    .filter((side) => ts.isPropertyAccessExpression(side))
+    .filter(({ questionDotToken }) => questionDotToken)
+    .map(({ expression }) => ({ code: `${print(expression)} != null` }));
 }
 
 /** Turns `x + 1` and `x - 1` into `x`. */
@@ -88,7 +106,22 @@ function dropOne(node: ts.Node): Edit[] {
   return ['+', '-'].includes(operatorOf(node)) ? [{ code: print(node.left) }] : [];
 }
 
-const mutations = [deleteStatement, makeConstant, shiftComparison, dropOne];
+/** Turns `log.termAt(index)` into `log.lastTerm`, which is the term of another entry. */
+function useLastTerm(node: ts.Node): Edit[] {
+  if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return [];
+
+  const { expression: log, name } = node.expression;
+  return name.text === 'termAt' ? [{ code: `${print(log)}.lastTerm` }] : [];
+}
+
+const mutations = [
+  deleteStatement,
+  makeConstant,
+  shiftComparison,
+  checkOnlyPresence,
+  dropOne,
+  useLastTerm,
+];
 
 const isPartOfRule = (node: ts.Node): node is ts.ObjectLiteralElementLike =>
   ts.isObjectLiteralElementLike(node) &&

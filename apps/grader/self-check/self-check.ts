@@ -42,7 +42,7 @@ function assertTestsFitSolution(chapter: Assignment, base: Chapter, seed: number
   const faults = listSolutionFaults(chapter, seed);
   if (faults.length > 0) {
     throw new UsageError(
-      `The solution of ${chapter.name} fails the chapter's own tests:\n${formatList(faults)}\nCorrect the solution or the test. If an inherited check or goal doesn't apply to your variant, add its name to \`without\` in chapter.ts. To see a run that breaks a check or misses a goal, run \`grade\` with the solution's file in place of \`--solution\`.`,
+      `The solution of ${chapter.name} fails the chapter's own tests:\n${formatList(faults)}\nCorrect the solution or the test. If an inherited check or goal doesn't fit your variant, replace it in chapter.ts with one of the same name, or add its name to \`without\`. To see a run that breaks a check or misses a goal, run \`grade\` with the solution's file in place of \`--solution\`.`,
     );
   }
 

@@ -121,6 +121,13 @@ checkAttacks(chapter, student, [
     /the write is lost/,
   ],
 
+  // A follower compares the snapshot's term with that of its last entry.
+  [
+    { 'discard-log': ['me.log.lastTerm !== install.lastIncludedTerm'] },
+    'a snapshot that ends before the log does',
+    /if an entry of term 3 followed it/,
+  ],
+
   // A follower skips every snapshot.
   [{ 'skip-old-snapshot': ['true'] }, 'a long log of the wrong entries', /Your C skips it/],
 

@@ -87,6 +87,7 @@ export const survivors: Readonly<Record<string, Readonly<Record<string, string>>
   '10-snapshots': {
     'skipOldSnapshot.when: install.lastIncludedIndex <= me.commitIndex → <': needlessSnapshot,
     'storeChunk.when: receiving?.term === install.term → true': sameSnapshotTerm,
+    'storeChunk.when: receiving?.term === install.term → receiving != null': sameSnapshotTerm,
     'storeChunk.when: receiving?.term === install.term → <=': sameSnapshotTerm,
     'storeChunk.when: receiving?.term === install.term → >=': sameSnapshotTerm,
     'storeChunk.when: receiving.lastIncludedIndex === install.lastIncludedIndex → <=': noNewerChunk,
@@ -100,6 +101,7 @@ export const survivors: Readonly<Record<string, Readonly<Record<string, string>>
   '11-membership': {
     'beginChange.when: me.log.termAt(me.commitIndex) === me.currentTerm → >=': noLaterEntry,
     'leaveJoint.when: me.log.termAt(me.commitIndex) === me.currentTerm → true': jointIsCommitted,
+    'leaveJoint.when: me.log.termAt(me.commitIndex) → me.log.lastTerm': jointIsCommitted,
     'leaveJoint.when: me.log.termAt(me.commitIndex) === me.currentTerm → <=': jointIsCommitted,
     'leaveJoint.when: me.log.termAt(me.commitIndex) === me.currentTerm → >=': noLaterEntry,
   },

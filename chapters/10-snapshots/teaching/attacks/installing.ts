@@ -215,6 +215,10 @@ export const longerLog: Attack = {
     const resent = { ...message, term: 3 };
     const dryRun = run.cluster.ask(run.stateOf('C'), resent);
 
+    // This one asks the same, after that leader has given C an entry of its own term.
+    const log = logOf(run.stateOf('C')).append([{ term: 3, command: 'x=10' }]);
+    const laterDryRun = run.cluster.ask({ ...run.stateOf('C'), currentTerm: 3, log }, resent);
+
     run.deliver('InstallSnapshot', 'A', 'C');
     if (logOf(run.stateOf('C')).lastIndex < 9) {
       beaten({
@@ -246,6 +250,20 @@ export const longerLog: Attack = {
           'Which terms does your condition compare? Does a snapshot always end in the term in which it is sent?',
           "A follower keeps the rest of its log if it has an entry with the index and the term of the snapshot's last one (Fig. 13, step 6). The current term may be a later one.",
           // The last hint is the solution's code, which is the same for both mistakes.
+          conflictHints[2],
+        ],
+      });
+    }
+
+    if (laterDryRun && logOf(laterDryRun.state).lastIndex < 10) {
+      beaten({
+        network: 'C gets a snapshot up to index 8, which ends in term 2.',
+        node: 'Your C keeps x=9 at index 9, but would drop it if an entry of term 3 followed it.',
+        risk: 'Figure 13 keeps both, because C may have acknowledged them, and a leader may count on that.',
+        isOnlySlower: true,
+        hints: [
+          "Which entry of the log does your condition look at? Where does the snapshot's last entry stand?",
+          "A follower keeps the rest of its log if it has an entry with the index and the term of the snapshot's last one (Fig. 13, step 6). The entries after it may have later terms.",
           conflictHints[2],
         ],
       });

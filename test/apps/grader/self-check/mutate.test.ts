@@ -58,14 +58,17 @@ test('a statement that is written twice has a mutant for each place', (t) => {
 });
 
 // The compiler refuses `<` on a value that may be undefined, so a student would add `?? 0`, too.
-test('a mutant that shifts a comparison adds ?? 0 to each side that is not a number', (t) => {
+test('a mutant that turns an equality into an order adds ?? 0 to each side that is not a number', (t) => {
   const mutants = mutateAnswer(exercise, ruleWith('termAt(i) !== term', ''));
 
   const shifted = ruleWith('(termAt(i) ?? 0) < (term ?? 0)', '');
   t.equal(mutants.get('vote.when: termAt(i) !== term → <'), shifted);
 
-  const withNumber = mutateAnswer(exercise, ruleWith('a > 3', ''));
-  t.equal(withNumber.get('vote.when: a > 3 → >='), ruleWith('(a ?? 0) >= 3', ''));
+  const withNumber = mutateAnswer(exercise, ruleWith('a === 3', ''));
+  t.equal(withNumber.get('vote.when: a === 3 → >='), ruleWith('(a ?? 0) >= 3', ''));
+
+  const withOrder = mutateAnswer(exercise, ruleWith('a > b', ''));
+  t.equal(withOrder.get('vote.when: a > b → >='), ruleWith('a >= b', ''), 'this one compiles');
   t.end();
 });
 
@@ -86,5 +89,33 @@ test('a supplied condition is left alone, even if the answer keeps it in a const
 
   // There is no mutant of 'is up'.
   t.deepEqual(listMutantNames(answer), ['vote.when: a → true', 'vote.when: a → false']);
+  t.end();
+});
+
+test('no mutant compares the IDs of nodes by order', (t) => {
+  t.deepEqual(listMutantNames(ruleWith('peer !== reply.from', '')), [
+    'vote.when: peer !== reply.from → true',
+    'vote.when: peer !== reply.from → false',
+  ]);
+  t.end();
+});
+
+test('a comparison that also guards against a missing value has a mutant that keeps the guard', (t) => {
+  const mutants = mutateAnswer(exercise, ruleWith('copy?.term === term && copy.index', ''));
+
+  t.equal(
+    mutants.get('vote.when: copy?.term === term → copy != null'),
+    ruleWith('copy != null && copy.index', ''),
+  );
+  t.end();
+});
+
+test("a mutant takes the term of the log's last entry for that of another entry", (t) => {
+  const mutants = mutateAnswer(exercise, ruleWith('me.log.termAt(index) === term', ''));
+
+  t.equal(
+    mutants.get('vote.when: me.log.termAt(index) → me.log.lastTerm'),
+    ruleWith('me.log.lastTerm === term', ''),
+  );
   t.end();
 });

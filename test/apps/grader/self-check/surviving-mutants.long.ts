@@ -105,7 +105,7 @@ nightlyTest('in the example, only a harmless version keeps full points', (t) => 
   t.equal(status, 0, stderr);
   // This version sets commitIndex to the value that it already has.
   t.deepEqual(listAddedLines(stdout, '120 of 120'), [
-    "'the notice is news': (me, notice) => (notice.index ?? 0) >= (me.commitIndex ?? 0),",
+    "'the notice is news': (me, notice) => notice.index >= me.commitIndex,",
   ]);
   t.end();
 });
