@@ -1,7 +1,6 @@
 // A "problem" is the short form of a verdict, which `watch` shows on one screen. It has a sentence
 // (`says`), `facts` from the failing run, the student's own `code` with its line numbers, and an
 // `answer` that stays hidden until the student asks. Most tests plant a mistake in a solution.
-// A rule that still has a `todo` is replaced by ours, so that the others can be graded.
 
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
@@ -104,9 +103,9 @@ test('a forbidden use of the clock is shown with its line', async (t) => {
   t.match(drawScreen(problem), /contract.*> ?\d+ │[^\n]*Date\.now/s);
 });
 
-test("if our rule replaces a todo and calls the student's wrong helper, only the helper is shown", async (t) => {
+test("if a wrong helper keeps a rule from reaching its todo, the student's condition and the helper are shown", async (t) => {
   const chapter = assignmentNamed('04-replication');
-  // advance-commit-index is unwritten, and its helper majorityIndex always returns 0.
+  // The action of advance-commit-index is unwritten, and majorityIndex always returns 0.
   const rules = solutionText(chapter)
     .replace('me.commitIndex = majorityIndex(me);', "todo('advance-commit-index');")
     .replace(/function majorityIndex.*/, '$&\n  if (me.id) return 0;');
@@ -116,14 +115,9 @@ test("if our rule replaces a todo and calls the student's wrong helper, only the
   const screen = drawScreen(problem);
 
   assertExcerptsAreFrom(t, problem, text);
-  // our version of advance-commit-index runs here, but it calls your helpers
+  // your 'a majority has stored an uncommitted entry' is false: …
   //  138 │   if (me.id) return 0;
-  t.match(screen, /our version of advance-commit-index runs here.*if \(me\.id\) return 0/s);
-  t.doesNotMatch(
-    screen,
-    /commitIndex = |your '/,
-    "our action is not given away, and no condition of ours is called the student's",
-  );
+  t.match(screen, /your '[^']+' is false.*if \(me\.id\) return 0/s);
 });
 
 test('for a node without rules, the code that handles the event is shown', (t) => {
