@@ -2,7 +2,17 @@
 // todo, or uses a declaration that is unfinished, as a written rule may call an unwritten helper.
 
 import { findTodoLines, listTodoCalls } from './gaps.ts';
-import { calleeNameOf, flattenTree, listVariableReferences } from './lezer-tree.ts';
+import {
+  calleeNameOf,
+  flattenTree,
+  listVariableReferences,
+  argumentsOf,
+  itemsOf,
+  propertyKeyOf,
+  propertyValueOf,
+  splitDottedName,
+  stringValueOf,
+} from './lezer-tree.ts';
 import type { TopLevelName } from './module-outline.ts';
 import { parseModuleOutline } from './module-outline.ts';
 
@@ -33,9 +43,18 @@ export function listUnwrittenRules(text: string): string[] {
   const constants = findUnfinished(text).parts.filter(({ value }) =>
     ['rule', 'refine'].includes(calleeNameOf(value) ?? ''),
   );
-  // The constant `grantVote` holds the rule `grant-vote`.
-  const names = constants.map(({ name }) => name.replace(/[A-Z]/g, '-$&').toLowerCase());
-  return [...new Set([...findTodoLines(text).keys(), ...names])];
+  return [...new Set([...findTodoLines(text).keys(), ...constants.map(ruleNameOf)])];
+}
+
+function ruleNameOf({ name, value }: TopLevelName): string {
+  const [first] = argumentsOf(value);
+  const nameField = itemsOf(first).find((field) => propertyKeyOf(field) === 'name');
+  const ownName = stringValueOf(propertyValueOf(nameField));
+  if (ownName !== undefined) return ownName;
+
+  // `refine(chapter3.grantVote, …)` inherits the name `grant-vote`.
+  const constant = splitDottedName(first).at(-1) || name;
+  return constant.replace(/[A-Z]/g, '-$&').toLowerCase();
 }
 
 const codeOf = ({ value, statement }: TopLevelName) => value ?? statement;

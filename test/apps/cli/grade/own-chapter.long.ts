@@ -81,7 +81,11 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
   const first = gradeClass();
   t.match(first, /ada +110\b/);
   t.match(first, /bob +10\b/, 'the untouched blank does not count');
-  t.doesNotMatch(first, /Please check/);
+  // Ada hands in the solution. Nothing else in her project, such as chapter.ts, raises a doubt.
+  t.match(
+    first,
+    /Please check:\n {2}ada: .* is a copy of the chapter's solution, witness\.ts\.\n\n/,
+  );
   t.notOk(hasRun());
   t.match(readFileSync(join(course, 'graded/.rows.json'), 'utf8'), /Raft notebook: 21-witness/);
 
