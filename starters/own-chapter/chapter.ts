@@ -1,11 +1,33 @@
 // What the chapter teaches and tests. Students get this file, so keep the solution out of it.
 
-import { beaten, chapterAfter, failsJob, missGoal } from 'raft-notebook';
+import { beaten, chapterAfter, departure, everyStep, failsJob, missGoal } from 'raft-notebook';
+import type { CommitNotice } from './commit-notice.ts';
 import { commitNotice } from './commit-notice.ts';
 
 const nodes = ['A', 'B', 'C'];
 
 const logWithTerms = (...terms: number[]) => terms.map((term) => ({ term, command: `x=${term}` }));
+
+const namesAnEntry = everyStep({
+  name: 'A notice names an entry',
+  paper: 'our own addition to §5.3',
+  says: "A notice has the index and the term of an entry in the sender's log.",
+  breaks({ node, state, lost, effects = [] }) {
+    // If the node crashes during the step, `lost` is the state that its effects come from.
+    const { log } = (lost ?? state) as CommitNotice['state'];
+    for (const effect of effects) {
+      if (effect.type !== 'send' || effect.message.type !== 'CommitNotice') continue;
+
+      const { index, entryTerm } = effect.message as Partial<
+        CommitNotice['messages']['CommitNotice']
+      >;
+      if (log.termAt(index ?? 0) !== entryTerm) {
+        return [`${node} has no entry ${index} of term ${entryTerm}`, `${node} announces it`];
+      }
+    }
+    return undefined;
+  },
+});
 
 export default chapterAfter(6, {
   title: 'Commit notices',
@@ -23,6 +45,9 @@ export default chapterAfter(6, {
       'Compare me.log.termAt(notice.index) with the notice.',
     ],
   },
+  checks: [
+    departure(namesAnEntry, 'No follower can use the notice, so each has to wait for a heartbeat.'),
+  ],
   scenarios: [
     {
       name: 'no-heartbeat-needed',
