@@ -194,7 +194,7 @@ test('the example keeps every check of its base, and its rules fire in most inhe
     return fired;
   });
 
-  t.deepEqual(rubric.checks, base.rubric.checks);
+  t.deepEqual(rubric.checks.slice(0, -1), base.rubric.checks, 'the last check is its own');
   for (const rule of Object.keys(hints)) {
     const count = firedByRun.filter((fired) => fired.has(rule)).length;
     t.ok(count > plans.length / 2, `${rule} fires in ${count} of ${plans.length} runs`);
