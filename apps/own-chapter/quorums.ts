@@ -29,7 +29,10 @@ const quorumChecks = [
   readsAreConfirmed,
 ];
 
-/** A larger quorum passes those checks, but takes other conditions in a rule that counts nodes. */
+/**
+ * A larger quorum passes those checks. It usually shows as another condition in one of these rules,
+ * such as "has 4 of 5 votes" in become-leader. One that is only in an action goes unnoticed.
+ */
 const countingRules = [
   'become-leader',
   'start-election',
