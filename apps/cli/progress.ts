@@ -1,6 +1,6 @@
 // `raft-notebook progress` grades each chapter's exercise, prints a table of the results, and says
-// what to do next. The columns count the rules that the student has written, the attacks survived
-// (scripted runs that each expose a mistake in one rule), and the tests passed.
+// what to do next. The columns count the rules that the student has written, the attacks survived,
+// and the tests passed.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,5 @@
 // Helpers for scripts that drive a simulated cluster (a `Run`) step by step. They are shared by the
-// attacks, which test the rules of a student's exercise, and by the runs that show what harm a
-// mistake can do.
+// attacks, and by the runs that show what harm a mistake can do.
 
 import { isPositiveReply } from '../node-readers/messages.ts';
 import { listSentMessages } from '../checks/effects.ts';

@@ -2,6 +2,9 @@
 // misbehave, for example by delivering a vote twice. The same script measures the student's
 // progress, explains a failure, runs as a tape test, and is worth points.
 //
+// The student's rule runs only on the `targets`. A script calls `beaten` if the rule falls for the
+// attack, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script.
+//
 // Scripts drive the cluster with `Run` (../cluster/run.ts) and attack-moves.ts. The usual moves:
 // - `run.timeout` fires a node's election timer, unless the call names another timer.
 // - `run.settle` delivers messages until none is left, or only those among the nodes it is given.

@@ -1,6 +1,6 @@
 // An exercise is a chapter's list of rules with gaps. For some rules, it states only a purpose, and
-// the student has to work out the conditions or actions by failing the attacks (scripted tests of
-// one rule). An `ExerciseTask` describes such a rule.
+// the student has to work out the conditions or actions by failing the attacks. An `ExerciseTask`
+// describes such a rule.
 
 import type { RuleInfo } from '../rules/rule.ts';
 

@@ -15,10 +15,9 @@ export interface ShownHint {
 }
 
 /**
- * Returns three hints for each rule at fault. If the problem comes from an attack (a scripted test
- * of one rule), the attack's hints replace the rule's. If there are no hints at all, the answer is
- * the only hint. `isTask` is true if the student has yet to write the rule, and false after a
- * failure.
+ * Returns three hints for each rule at fault. If the problem comes from an attack, the attack's
+ * hints replace the rule's. If there are no hints at all, the answer is the only hint. `isTask` is
+ * true if the student has yet to write the rule, and false after a failure.
  */
 export function chooseHints(
   problem: Pick<Problem, 'rules' | 'hints' | 'answer' | 'isStopped'>,

@@ -1,6 +1,6 @@
 // A `Problem` is the short form of the grader's diagnosis: one mistake, shown in the student's own
 // code. The `watch` command and the website's editor display it. It is not part of any format for
-// results. An "attack" is a scripted run that tests one rule.
+// results.
 
 import type { Hint } from '../chapter/task.ts';
 import type { Excerpt } from './rule-source.ts';

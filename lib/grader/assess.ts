@@ -1,9 +1,9 @@
 // Grades a node, which is a student's implementation of Raft. The command line, the API, and the
 // editor in the browser share this pipeline, which has two phases.
 //
-// Judging plays the attacks (short scripts that each test one rule) and the assignment's simulated
-// runs, whose failures make up the verdict. Explaining shrinks the worst failure to a short
-// counterexample and finds its cause. Either phase can be reported as a list of test results.
+// Judging plays the attacks and the assignment's simulated runs, whose failures make up the
+// verdict. Explaining shrinks the worst failure to a short counterexample and finds its cause.
+// Either phase can be reported as a list of test results.
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { RaftNode } from '../node/contract.ts';

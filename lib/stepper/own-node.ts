@@ -141,8 +141,8 @@ const isMissedDeadline = ({ findings, violation, seed }: TraceHeader): boolean =
   findings !== undefined && violation === undefined && seed !== undefined;
 
 /**
- * An attack is a script that judges one rule by its own criteria. Its trace is named `attack`, or
- * after its test, as in `survives-a-late-vote`. The grader's other traces have a story.
+ * An attack's trace is named `attack`, or after its test, as in `survives-a-late-vote`. The
+ * grader's other traces have a story.
  */
 const isLostAttack = ({ scenario, findings, story }: TraceHeader): boolean =>
   findings !== undefined && story === undefined && /^(attack$|survives-)/.test(scenario);

@@ -1,6 +1,6 @@
 // `grade`, `test`, `watch`, `progress`, and the workshop (the editor in the browser) must agree on
-// every attack, a short script that tests one rule. They must also agree that an exercise is solved
-// only if it has full points. All of them use seed 1 here.
+// every attack. They must also agree that an exercise is solved only if it has full points. All of
+// them use seed 1 here.
 
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

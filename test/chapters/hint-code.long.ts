@@ -1,5 +1,5 @@
-// An attack is a scripted test of one rule of an exercise, and the last of its three hints gives
-// code. A student who copies that code to a `todo` of the rule must not get a type error.
+// The last of an attack's three hints gives code. A student who copies that code to a `todo` of the
+// rule must not get a type error.
 
 import test from 'tape';
 import ts from 'typescript';

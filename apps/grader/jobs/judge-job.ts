@@ -222,7 +222,7 @@ async function gradeScript(
 async function runPhases(context: JudgingContext, notify: Notify) {
   const { job, runner, source } = context;
 
-  // First come the attacks, scripted tests of single rules.
+  // First come the attacks.
   const attacked = await playAttacks(context);
   if (job.isMutant) return { results: await judgeMutant({ ...context, attacked }), passed: [] };
   if (attacked?.shown.length) notify({ attacks: attacked.shown });

@@ -1,5 +1,4 @@
-// The attacks on the exercise of chapter 5, in the order in which a student meets them. An attack
-// is a script in which the network tries to make one rule of a student's exercise misbehave.
+// The attacks on the exercise of chapter 5, in the order in which a student meets them.
 
 import { lateEntries, lateRejection } from './attacks/late-messages.ts';
 import { hintOfConflict, hintOfShortLog, longWayBack, sharedTerm } from './attacks/long-logs.ts';

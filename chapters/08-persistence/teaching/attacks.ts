@@ -1,8 +1,5 @@
-// The attacks on the exercise of chapter 8, in the order in which a student meets them. An attack
-// is a script in which the network tries to make one rule of a student's exercise misbehave. It
-// calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
-// Both throw, which ends the script. The student's rule runs only on the `targets`. See
-// lib/chapter/attack.ts for the other fields and the shared helpers.
+// The attacks on the exercise of chapter 8, in the order in which a student meets them. See
+// lib/chapter/attack.ts for how to read an attack.
 
 import {
   electA,

@@ -1,5 +1,4 @@
-// The attacks on the exercise of chapter 11, in the order in which a student meets them. An attack
-// is a script in which the network tries to make one of the student's rules misbehave.
+// The attacks on the exercise of chapter 11, in the order in which a student meets them.
 
 import * as changes from './attacks/changes.ts';
 import * as elections from './attacks/elections.ts';

@@ -1,10 +1,7 @@
-// The attacks on the exercise of chapter 13, in the order in which a student meets them. An attack
-// is a script in which the network tries to make one of a student's rules misbehave. It calls
-// `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job. Both
-// throw. Most mistakes here only waste time or messages (`isOnlySlower`). A round is a numbered
-// batch of AppendEntries, one for each peer. Once a majority replies, it confirms the reads that
-// arrived before it began (thesis §6.4). The student's rule runs only on the `targets`. See
-// lib/chapter/attack.ts for the other fields and the shared helpers.
+// The attacks on the exercise of chapter 13, in the order in which a student meets them. Most
+// mistakes here only waste time or messages (`isOnlySlower`). A round is a numbered batch of
+// AppendEntries, one for each peer. Once a majority replies, it confirms the reads that arrived
+// before it began (thesis §6.4). See lib/chapter/attack.ts for how to read an attack.
 
 import {
   campaign,

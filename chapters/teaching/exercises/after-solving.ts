@@ -1,6 +1,6 @@
-// What a student is told once an exercise is solved: a heading for the attacks (scripted tests)
-// that the node has survived, and suggestions for what to try next. The `watch` command and the
-// website's editor share this text.
+// What a student is told once an exercise is solved: a heading for the attacks that the node has
+// survived, and suggestions for what to try next. The `watch` command and the website's editor
+// share this text.
 
 import { challengePage, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

@@ -55,7 +55,7 @@ export function findFunctionUseByCause(
 
 /**
  * Finds the assigned functions that any of a rule's conditions and actions in the graded file call.
- * This suits a lost attack (a scripted test of one rule), which doesn't tell which part is wrong.
+ * This suits a lost attack, which doesn't tell which part is wrong.
  */
 export function findFunctionUseByRule(
   chapter: Chapter,

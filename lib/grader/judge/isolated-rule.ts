@@ -1,6 +1,6 @@
-// Builds the reference node with just one of the student's rules in it, so that an attack (a script
-// that tries to make that rule fail) is not affected by the student's other mistakes. The reference
-// rules are guarded against absurd values that the student's rule may leave behind.
+// Builds the reference node with just one of the student's rules in it, so that an attack is not
+// affected by the student's other mistakes. The reference rules are guarded against absurd values
+// that the student's rule may leave behind.
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';

@@ -1,7 +1,7 @@
-// Mixes a student's code with the reference code for an attack, a script that tries to make one
-// rule fail. The lineup says how much of the student's code takes part: one rule on the attack's
-// target nodes, the whole node on the targets, or the whole node everywhere. Both the judge and the
-// stepper, where a student can continue a lost attack, use this mix.
+// Mixes a student's code with the reference code for an attack. The lineup says how much of the
+// student's code takes part: one rule on the attack's target nodes, the whole node on the targets,
+// or the whole node everywhere. Both the judge and the stepper, where a student can continue a lost
+// attack, use this mix.
 
 import type { Attack } from '../../chapter/attack.ts';
 import type { Chapter } from '../../chapter/scenario.ts';

@@ -1,7 +1,7 @@
 // Lays out a problem in a student's code for a terminal, much as a compiler shows an error. The
 // screen is divided into sections (headline, code, facts, and so on), which receive rows in order
 // of importance until none are left, so that prose gives way to code. A problem with a `story`
-// comes from a lost attack (a scripted test of one rule), and has different priorities.
+// comes from a lost attack, and has different priorities.
 
 import { fitToWidth, wrapToColumns } from '../../terminal/text.ts';
 import type { Problem } from '../../exercise/problem.ts';

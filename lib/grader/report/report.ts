@@ -99,8 +99,8 @@ export interface TestResult {
   // chapter, so its tests carry these fields.
 
   /**
-   * Set on `safety`: the attacks (scripted runs against one rule) that an exercise has faced. If
-   * `safety` passes, each is decided as survived or lost.
+   * Set on `safety`: the attacks that an exercise has faced. If `safety` passes, each is decided as
+   * survived or lost.
    */
   readonly attacks?: readonly AttackResult[];
   /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */

@@ -1,8 +1,8 @@
 // Arranges a chapter's tests so that a student can see where the points come from. First come the
-// tests that stand by themselves, such as the first goal and a course's own tests. Then the attacks
-// (scripted runs that each target one rule), and then `safety` with the tests that need it. Each of
-// those two sections has a heading with its total. In a section, the tests that only wait for
-// something else come last, under a caption, so that they don't read as further mistakes.
+// tests that stand by themselves, such as the first goal and a course's own tests. Then the
+// attacks, and then `safety` with the tests that need it. Each of those two sections has a heading
+// with its total. In a section, the tests that only wait for something else come last, under a
+// caption, so that they don't read as further mistakes.
 
 import { safetyTest } from '../score/score.ts';
 import type { TestResult } from './report.ts';

@@ -1,6 +1,6 @@
-// Decides whether the test of an attack passes. An attack is a script that tries to make one of the
-// student's rules fail. It is played with that rule alone, among the reference rules, and if that
-// doesn't settle it, with the student's whole node.
+// Decides whether the test of an attack passes. The attack is played with the student's attacked
+// rule alone, among the reference rules, and if that doesn't settle it, with the student's whole
+// node.
 //
 // A rule that survives alone always passes. The whole node's word counts only if the node passes
 // `safety`, because in an unsafe node, one mistake can hide another. The same goes for an attack

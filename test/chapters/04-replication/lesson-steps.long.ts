@@ -1,5 +1,5 @@
 // Lesson 4 invites the student to write a few rules after each of its three steps, and promises
-// which attacks (scripts that expose a mistake in one rule) the exercise will then survive.
+// which attacks the exercise will then survive.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -13,7 +13,7 @@ import { loadExercise, withEdits } from '../../bugs/edited.ts';
 const write = 'act.persist({ log: { from: me.log.lastIndex, entries: [entry] } });';
 const append = 'me.log = me.log.append([entry]);';
 
-/** Grades with seed 1, but only the attacks (scripts against single rules) and one busy run. */
+/** Grades with seed 1, but only the attacks and one busy run. */
 const gradeBriefly = (node) => graded({ chapter: chapter.name, node }, 1, ['batched-writes 0']);
 
 test('a leader that writes an entry before it sends it gets a note, and loses nothing', async (t) => {

@@ -1,6 +1,5 @@
-// The attacks of chapter 7. An attack is a short script that exposes a mistake in one rule of a
-// student's exercise, and tells the student a story of what went wrong. `checkAttacks` adds the
-// tests that all chapters share, and tries each mistake in the table below.
+// The attacks of chapter 7. `checkAttacks` adds the tests that all chapters share, and tries each
+// mistake in the table below.
 
 import { chapter } from '../../../chapters/07-prevote/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';

@@ -1,7 +1,6 @@
-// The tests that every chapter's attacks must pass. An attack is a short script that exposes a
-// mistake in one rule of an exercise, and tells a story of what went wrong. A `Student` writes the
-// exercise: `student(knows)` has the obvious, flawed code, except for the repairs that the attacks
-// in `knows` have taught. So `student(() => true)` is correct. SHOW_STORIES=1 prints each story.
+// The tests that every chapter's attacks must pass. A `Student` writes the exercise:
+// `student(knows)` has the obvious, flawed code, except for the repairs that the attacks in `knows`
+// have taught. So `student(() => true)` is correct. SHOW_STORIES=1 prints each story.
 
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

@@ -1,7 +1,6 @@
 // An exercise in which the student has done nothing must earn nothing, even if its todos are gone.
-// That takes care in the attacks (scripted runs against one rule), because a rule that never fires,
-// or always does, avoids many mistakes by accident. And a goal must not be reached without the rules
-// that the chapter adds.
+// That takes care in the attacks, because a rule that never fires, or always does, avoids many
+// mistakes by accident. And a goal must not be reached without the rules that the chapter adds.
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';

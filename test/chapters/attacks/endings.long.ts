@@ -1,7 +1,7 @@
-// An attack is a short script that exposes a mistake in one rule of an exercise. If the student
-// loses it, `watch` tells a story, and draws the cluster at the end. In chapters 1 to 7, that
-// drawing must show the harm that the story tells. A `place` such as 2.3 means the third attack of
-// chapter 2. The simulated student, from students/, makes the obvious mistake for each attack.
+// If the student loses an attack, `watch` tells a story, and draws the cluster at the end. In
+// chapters 1 to 7, that drawing must show the harm that the story tells. A `place` such as 2.3
+// means the third attack of chapter 2. The simulated student, from students/, makes the obvious
+// mistake for each attack.
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';

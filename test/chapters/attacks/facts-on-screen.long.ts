@@ -1,7 +1,7 @@
-// An attack is a scripted run that exposes a mistake in one rule of an exercise. When a student's
-// rule loses one, `watch` shows a story, a drawing of the nodes, and the student's code. These
-// tests check that the screen has the values and lines that the story is about, in chapters 6 to
-// 13. The mistakes are those of the simulated students in students/, unless a test gives its own.
+// When a student's rule loses an attack, `watch` shows a story, a drawing of the nodes, and the
+// student's code. These tests check that the screen has the values and lines that the story is
+// about, in chapters 6 to 13. The mistakes are those of the simulated students in students/, unless
+// a test gives its own.
 
 import test from 'tape';
 import { chapter as partitions } from '../../../chapters/06-partitions/teaching/chapter.ts';

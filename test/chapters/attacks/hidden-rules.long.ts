@@ -1,5 +1,5 @@
-// A node that hides its rules faces the attacks (scripted runs against one rule) as a whole. It may
-// keep its log in another form than ours, or send other messages, and must not lose for that.
+// A node that hides its rules faces the attacks as a whole. It may keep its log in another form
+// than ours, or send other messages, and must not lose for that.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';

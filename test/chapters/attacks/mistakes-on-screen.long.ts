@@ -1,7 +1,7 @@
-// An attack is a scripted run that exposes a mistake in one rule of an exercise. When a student's
-// rule loses one, `watch` shows a story, a drawing of the nodes, and the student's code. These
-// tests check that screen for common mistakes in chapters 3 to 5: those of the simulated students
-// in students/, unless a test gives its own. With SHOW_STORIES=1, they print each screen.
+// When a student's rule loses an attack, `watch` shows a story, a drawing of the nodes, and the
+// student's code. These tests check that screen for common mistakes in chapters 3 to 5: those of
+// the simulated students in students/, unless a test gives its own. With SHOW_STORIES=1, they print
+// each screen.
 
 import test from 'tape';
 import { buildSolvedAnswer } from '../../../apps/cli/watch/solved.ts';

@@ -1,6 +1,6 @@
 // Counts how often one more repair lowers, keeps, or raises the points of an exercise. A chapter's
-// simulated student (see students/) has one bug for each attack, which is a scripted run that
-// exposes that bug. A repair is the fix of one bug, and has the name of its attack.
+// simulated student (see students/) has one bug for each attack. A repair is the fix of one bug,
+// and has the name of its attack.
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { graded } from '../../../tools/zoo.ts';

@@ -1,6 +1,5 @@
-// An attack is a scripted run that exposes a mistake in one rule of an exercise. For every attack,
-// a simulated student (see students/) loses it, and all that `watch` must then show has to fit a
-// terminal of 80 by 24. With SHOW_STORIES=1, the tests print each screen.
+// For every attack, a simulated student (see students/) loses it, and all that `watch` must then
+// show has to fit a terminal of 80 by 24. With SHOW_STORIES=1, the tests print each screen.
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';

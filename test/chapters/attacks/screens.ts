@@ -1,5 +1,5 @@
-// Draws the screen of `watch` for a simulated student who is partway through a chapter's attacks.
-// An attack is a scripted run that exposes a mistake in one rule, and a repair fixes that mistake.
+// Draws the screen of `watch` for a simulated student who is partway through a chapter's attacks. A
+// repair fixes the mistake that one attack exposes.
 
 import type { WatchAnswer } from '../../../apps/cli/watch/answer.ts';
 import { buildEarlyAnswer } from '../../../apps/cli/watch/exercise.ts';

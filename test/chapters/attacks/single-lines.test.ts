@@ -1,6 +1,5 @@
-// An attack is a scripted run that exposes a mistake in one rule of an exercise, and tells the
-// student a story about it. A solution with one wrong line must lose an attack. Lines that no
-// attack can test, because a mistake in them is harmless, come already written in the exercise.
+// A solution with one wrong line must lose an attack. Lines that no attack can test, because a
+// mistake in them is harmless, come already written in the exercise.
 
 import test from 'tape';
 import { readMergedSolution } from '../../../apps/generate/exercises/exercises.ts';

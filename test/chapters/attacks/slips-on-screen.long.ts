@@ -1,6 +1,6 @@
 // A slip is one wrong line in an otherwise solved exercise; slips.ts lists some. Each loses an
-// attack, which is a scripted run that exposes a mistake in one rule. `watch` must then show the
-// wrong line, even if it is in a helper function of the student's.
+// attack. `watch` must then show the wrong line, even if it is in a helper function of the
+// student's.
 
 import test from 'tape';
 import { buildEarlyAnswer } from '../../../apps/cli/watch/exercise.ts';

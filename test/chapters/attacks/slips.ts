@@ -1,7 +1,7 @@
 // The cases of slips-on-screen.long.ts. A slip is one wrong line in an otherwise solved exercise,
-// which then loses an attack (a scripted run that exposes a mistake in one rule). Each exercise is
-// that of the chapter's simulated student (see students/), with some rules rewritten to have helper
-// functions or longer code. So a slip is either in the code here, or in that student's exercise.
+// which then loses an attack. Each exercise is that of the chapter's simulated student (see
+// students/), with some rules rewritten to have helper functions or longer code. So a slip is
+// either in the code here, or in that student's exercise.
 
 import type { Student } from './student.ts';
 

@@ -1,6 +1,6 @@
 // Fills in the todos of an exercise as a simulated student would. The student begins with obvious
-// but wrong code. Each attack (a scripted run that exposes a mistake in one rule) teaches one
-// repair. The students are in students/, one for each chapter.
+// but wrong code. Each attack teaches one repair. The students are in students/, one for each
+// chapter.
 
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

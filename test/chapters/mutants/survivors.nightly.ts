@@ -1,6 +1,6 @@
 // Mutation testing of the exercises' grading. A mutant is a correct answer with one small edit. If
 // the grader still calls it solved, it is a survivor, and survivors.ts must say why that is right.
-// A new survivor that is really wrong needs a new attack (a scripted test of one rule) instead.
+// A new survivor that is really wrong needs a new attack instead.
 
 import test from 'tape';
 import { solveExercise } from '../solve-exercise.ts';

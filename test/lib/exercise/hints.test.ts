@@ -18,7 +18,7 @@ const listHints = (problem) =>
   chooseHints(problem, chapter).map((hint) => [hint.text, ...hint.answer].join(' '));
 
 test("a problem's own hints replace those of its rule, and the second reveals the answer", (t) => {
-  // A problem has its own hints if it comes from an attack, which is a scripted test of one rule.
+  // A problem has its own hints if it comes from an attack.
   const problem = { rules: ['count'], hints: ['d1', 'd2', 'd3'], answer };
 
   t.deepEqual(listHints(problem), ['d1', 'd2 rule ours', 'd3']);

@@ -1,7 +1,6 @@
 // From the findings about a student's exercise, these functions decide which problem to show, what
-// to check next, and whether it is solved. An attack is a scripted run against one rule. Among
-// compiler errors, a `slip` is an ordinary type error, and a `doubt` is something that the compiler
-// can't prove, such as that a value is defined.
+// to check next, and whether it is solved. Among compiler errors, a `slip` is an ordinary type
+// error, and a `doubt` is something that the compiler can't prove, such as that a value is defined.
 
 import test from 'tape';
 import {

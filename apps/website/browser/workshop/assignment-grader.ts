@@ -1,7 +1,6 @@
 // Grades the editor's code against one assignment (a chapter, or a milestone of the capstone). So
 // that the student hears of a mistake soon, a worker is asked three times, quickest first: for the
-// "attacks" (short scripts that each test one rule), for a smoke test of the shortest runs, and for
-// all runs.
+// attacks, for a smoke test of the shortest runs, and for all runs.
 
 import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';

@@ -1,5 +1,5 @@
-// Shows how many attacks (short scripts that each test one rule) the student's node survives, and
-// which ones the last edit has won or lost. Attacks that are still ahead are not named.
+// Shows how many attacks the student's node survives, and which ones the last edit has won or lost.
+// Attacks that are still ahead are not named.
 
 import type { RenderableProps } from 'preact';
 import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';

@@ -1,7 +1,7 @@
 // Checks the code in the editor, and reports a verdict whenever a phase has a result. The phases
 // are: compile the code, grade it against its assignments, try it inside our next chapter, and try
 // it on the student's earlier exercises. "Our" code is the reference solution. An "assignment" is a
-// chapter or a milestone of the capstone, and an "attack" is a short script that tests one rule.
+// chapter or a milestone of the capstone.
 
 import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';

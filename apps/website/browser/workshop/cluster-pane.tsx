@@ -1,6 +1,6 @@
 // The pane beside the editor that draws a cluster. If the student's code fails, the student can
-// step through the failing run, which may be a lost "attack" (a short script that tests one rule).
-// Otherwise, the cluster runs freely. "Our" rules are the reference solution.
+// step through the failing run, which may be a lost attack. Otherwise, the cluster runs freely.
+// "Our" rules are the reference solution.
 
 import { useMemo } from 'preact/hooks';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';

@@ -1,6 +1,6 @@
 // Turns a failure into a `LiveRun`, which the student can step through in a figure. The failure is
-// either a lost attack (a short script that tests one rule), or a failing run of a test. Both are
-// replayed from their "acts", such as delivering a message or crashing a node.
+// either a lost attack, or a failing run of a test. Both are replayed from their "acts", such as
+// delivering a message or crashing a node.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { withStartOnDisk } from '../../../../lib/chapter/start.ts';

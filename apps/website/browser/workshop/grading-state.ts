@@ -1,6 +1,6 @@
 // What is known so far about the student's code in one assignment (a chapter, or a milestone of the
-// capstone): the grading worker's response, plus what the page adds to it. An "attack" is a short
-// script that tests one rule. `remaining` lists the stages of the check that have not ended.
+// capstone): the grading worker's response, plus what the page adds to it. `remaining` lists the
+// stages of the check that have not ended.
 
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { AttackResult, diffAttackResults } from '../../../../lib/exercise/attack-progress.ts';

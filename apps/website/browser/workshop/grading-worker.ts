@@ -1,7 +1,6 @@
 // A web worker that grades the editor's code with the same sandbox, checks, and wording as the
 // `grade` command. `grade()` below has the phases: play the attacks, play the runs, diagnose the
-// worst failure, and build the response. An "attack" is a short script that tests one rule, and a
-// "run" is a simulation of a cluster.
+// worst failure, and build the response. A "run" is a simulation of a cluster.
 
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';

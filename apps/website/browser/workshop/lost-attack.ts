@@ -1,5 +1,5 @@
-// An "attack" is a short script that tests one rule. This file plays a lost attack again in the
-// page, because its figure needs running nodes, which the grading worker cannot hand over.
+// Plays a lost attack again in the page, because its figure needs running nodes, which the grading
+// worker cannot hand over.
 
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';

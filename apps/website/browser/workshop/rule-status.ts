@@ -1,6 +1,6 @@
 // Decides which problem the page shows, and what it may claim about a rule of the exercise. The
-// verdict is green only if the rule that is being edited has run, and nothing has failed. An
-// "attack" is a short script that tests one rule, and a rule with a todo is "unwritten".
+// verdict is green only if the rule that is being edited has run, and nothing has failed. A rule
+// with a todo is "unwritten".
 
 import { findTodoLines, listGaps } from '../../../../lib/exercise/gaps.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';

@@ -1,5 +1,5 @@
-// The summary below a solved exercise. It lists the attacks (short scripts that each test one rule)
-// that the student's node has survived, and links to what to try next.
+// The summary below a solved exercise. It lists the attacks that the student's node has survived,
+// and links to what to try next.
 
 import {
   offersAfter,

@@ -1,6 +1,6 @@
-// Many attacks (scripted tests of one rule of a student's exercise) end in the same harm: a
-// committed write is lost. These functions continue such a run until that happens. Each returns a
-// sentence that tells the student about the loss, or false if the write survives.
+// Many attacks end in the same harm: a committed write is lost. These functions continue such a run
+// until that happens. Each returns a sentence that tells the student about the loss, or false if
+// the write survives.
 
 import { campaign, deliverNewest, leads } from '../../../../lib/chapter/attack-moves.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';

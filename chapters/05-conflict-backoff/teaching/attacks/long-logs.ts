@@ -1,10 +1,7 @@
 // The attacks in which a long log takes too many round trips to repair. A follower's rejection
 // carries a conflict hint (conflictTerm and conflictIndex), by which the leader jumps back. A poor
-// hint or a poor jump only makes the repair slower. An attack is a script in which the network
-// tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
-// that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script.
-// The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the other fields and
-// the shared helpers.
+// hint or a poor jump only makes the repair slower. See lib/chapter/attack.ts for how to read an
+// attack.
 
 import { campaign } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

@@ -1,6 +1,6 @@
-// Helpers for the attacks (scripted tests of one rule) on the exercise of chapter 5. They set up
-// logs that differ, and let the leader, A, repair a follower's log: after each rejection, A lowers
-// the follower's nextIndex and tries again, until the follower accepts.
+// Helpers for the attacks on the exercise of chapter 5. They set up logs that differ, and let the
+// leader, A, repair a follower's log: after each rejection, A lowers the follower's nextIndex and
+// tries again, until the follower accepts.
 
 import {
   countInFlight,

@@ -1,8 +1,6 @@
 // The attacks on leases (thesis §6.4.1): on the leader that relies on a lease to answer reads
-// without any messages, and on the voters that have to honor it. An attack is a script in which the
-// network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls for
-// it, and `failsJob` if the rule fails at its ordinary job. Both throw. The student's rule runs
-// only on the `targets`. See lib/chapter/attack.ts for the other fields and the shared helpers.
+// without any messages, and on the voters that have to honor it. See lib/chapter/attack.ts for how
+// to read an attack.
 
 import {
   exchangeNewest,

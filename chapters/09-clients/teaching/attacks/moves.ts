@@ -1,5 +1,4 @@
-// Shared steps for the attacks in which clients write and read. An attack is a script that drives a
-// simulated cluster (a `Run`) to test one of a student's rules. The cluster has the nodes A, B, and
+// Shared steps for the attacks in which clients write and read. The cluster has the nodes A, B, and
 // C, and the clients are Ann and Ben. A prologue marks steps that only set the scene.
 
 import {

@@ -1,9 +1,6 @@
 // The attacks on ReadIndex (thesis §6.4): a read that bypasses the log must still see the latest
 // write. The leader first has a majority reply to a numbered batch of heartbeats, called a round.
-// An attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
-// Both throw. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the
-// other fields and the shared helpers.
+// See lib/chapter/attack.ts for how to read an attack.
 
 import { collectClientResults, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

@@ -1,9 +1,6 @@
 // The attacks on client sessions (§8): copies of a command must change neither the data nor the
 // command's answer. Clients append letters to x, so x shows which commands were executed, and how
-// often. An attack is a script in which the network tries to make one of a student's rules
-// misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
-// ordinary job. Both throw. The student's rule runs only on the `targets`. See
-// lib/chapter/attack.ts for the other fields and the shared helpers.
+// often. See lib/chapter/attack.ts for how to read an attack.
 
 import { electA, lastIndexOf, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

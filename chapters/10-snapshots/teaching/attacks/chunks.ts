@@ -1,9 +1,6 @@
 // The attacks on a follower that puts a snapshot together from its chunks (Fig. 13). A snapshot is
-// sent as a list of pieces, one for each key and each session, and a chunk has a few of them. An
-// attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
-// Both throw. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the
-// other fields and the shared helpers.
+// sent as a list of pieces, one for each key and each session, and a chunk has a few of them. See
+// lib/chapter/attack.ts for how to read an attack.
 
 import {
   deliverNewest,

@@ -1,9 +1,7 @@
 // The attack on log compaction (§7): a snapshot must hold exactly what the discarded entries did,
 // and be worth its cost. The reference rule takes one once it can discard `compactAfter` entries,
-// unless a leader postpones that for a follower that is catching up. An attack is a script in which
-// the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
-// for it, and `failsJob` if the rule fails at its ordinary job. Both throw. The student's rule runs
-// only on the `targets`. See lib/chapter/attack.ts for the other fields and the shared helpers.
+// unless a leader postpones that for a follower that is catching up. See lib/chapter/attack.ts for
+// how to read an attack.
 
 import {
   campaign,

@@ -1,8 +1,5 @@
-// The attacks in which a snapshot meets a follower, C, that already has a long log (Fig. 13). An
-// attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
-// Both throw. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the
-// other fields and the shared helpers.
+// The attacks in which a snapshot meets a follower, C, that already has a long log (Fig. 13). See
+// lib/chapter/attack.ts for how to read an attack.
 
 import {
   campaign,

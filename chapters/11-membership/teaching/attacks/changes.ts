@@ -1,10 +1,7 @@
-// The attacks on the rules with which a leader changes the configuration (§6). An attack is a
-// script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
-// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job. Both throw. In
-// `run.change`, `changeTo`, and `hasVoters`, the first node is the one that is asked, and the rest
-// are the voters. With `foundedBy(three, five)`, five nodes run, but only A, B, and C start as
-// voters. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the other
-// fields and the shared helpers.
+// The attacks on the rules with which a leader changes the configuration (§6). In `run.change`,
+// `changeTo`, and `hasVoters`, the first node is the one that is asked, and the rest are the
+// voters. With `foundedBy(three, five)`, five nodes run, but only A, B, and C start as voters. See
+// lib/chapter/attack.ts for how to read an attack.
 
 import {
   four,

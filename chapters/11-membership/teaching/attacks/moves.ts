@@ -1,7 +1,5 @@
-// Steps and questions that the attacks of chapter 11 share. An attack is a script that drives a
-// simulated cluster (a `Run`) to test one of a student's rules. `failsJob` ends it if that rule
-// fails at its ordinary job. A configuration is one group of voters, or two during joint consensus
-// (§6).
+// Steps and questions that the attacks of chapter 11 share. A configuration is one group of voters,
+// or two during joint consensus (§6).
 
 import {
   countInFlight,

@@ -1,9 +1,6 @@
-// The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned. An attack is
-// a script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
-// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job. Both throw. In
-// the helpers from moves.ts, the first node is the proposer, and the others are the peers that it
-// reaches. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the other
-// fields and the shared helpers.
+// The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned. In the
+// helpers from moves.ts, the first node is the proposer, and the others are the peers that it
+// reaches. See lib/chapter/attack.ts for how to read an attack.
 
 import {
   countInFlight,

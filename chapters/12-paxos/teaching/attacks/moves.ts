@@ -1,7 +1,6 @@
-// Steps and questions that the attacks on Paxos share. An attack is a script that drives a
-// simulated cluster (a `Run`) to test one of a student's rules. `failsJob` ends it if that rule
-// fails at its ordinary job. In phase 1, a proposer sends Prepare to collect promises. In phase 2,
-// it sends Accept to propose a value. A term is what Paxos calls a proposal number.
+// Steps and questions that the attacks on Paxos share. In phase 1, a proposer sends Prepare to
+// collect promises. In phase 2, it sends Accept to propose a value. A term is what Paxos calls a
+// proposal number.
 
 import { countInFlight, deliverNewest } from '../../../../lib/chapter/attack-moves.ts';
 import { failsJob } from '../../../../lib/chapter/attack.ts';

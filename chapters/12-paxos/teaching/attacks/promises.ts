@@ -1,9 +1,6 @@
-// The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose. An
-// attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
-// Both throw. In the helpers from moves.ts, the first node is the proposer, and the others are the
-// peers that it reaches. The student's rule runs only on the `targets`. See lib/chapter/attack.ts
-// for the other fields and the shared helpers.
+// The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose. In the
+// helpers from moves.ts, the first node is the proposer, and the others are the peers that it
+// reaches. See lib/chapter/attack.ts for how to read an attack.
 
 import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

@@ -1,7 +1,7 @@
 // The points and notes that `grade` gives to unfinished or flawed submissions, mostly for chapter
-// 3. A gap is a rule that the student has to write, and is marked with `todo(…)`. An attack is a
-// scripted run that tests one such rule. The patterns from phrases.ts are matched here because
-// other tests assert their absence, which means something only while the grader uses these words.
+// 3. A gap is a rule that the student has to write, and is marked with `todo(…)`. The patterns
+// from phrases.ts are matched here because other tests assert their absence, which means something
+// only while the grader uses these words.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
-// An "attack" is a scripted run against one rule of an exercise, and is a test with points of its
-// own. So the gradebook of a class shows lost attacks in its points, and asks the teacher to check
-// nothing about them. Its column `problem` names the mistake, not a test that only needs `safety`.
+// Each attack is a test with points of its own. So the gradebook of a class shows lost attacks in
+// its points, and asks the teacher to check nothing about them. Its column `problem` names the
+// mistake, not a test that only needs `safety`.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -86,7 +86,7 @@ test('a failure is graded again if its run was overwritten or deleted', async (t
 
 test('a cached answer repeats its interim results for a later observer', async (t) => {
   const { submit } = createCache(t);
-  // `onAttacks` gets the results of the scripted tests ("attacks") before the job is done.
+  // `onAttacks` gets the results of the attacks before the job is done.
   const reported = [];
   const observer = { onAttacks: (attacks) => reported.push(...attacks) };
   await submit('passed');

@@ -1,7 +1,7 @@
-// A simulated student of chapter 8: for each rule, the code that replaces its todos, in order.
-// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
-// the mistake. With every attack known, it is a correct solution.
-// A `body` replaces the whole function that has the todo.
+// A simulated student of chapter 8: for each rule, the code that replaces its todos, in order. The
+// code is obvious but wrong until the student `knows` the attack that exposes the mistake. With
+// every attack known, it is a correct solution. A `body` replaces the whole function that has the
+// todo.
 
 import type { Student } from '../student.ts';
 

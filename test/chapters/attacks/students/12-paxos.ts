@@ -1,6 +1,6 @@
-// A simulated student of chapter 12: for each rule, the code that replaces its todos, in order.
-// The code is obvious but wrong until the student `knows` the attack (a scripted run) that exposes
-// the mistake. With every attack known, it is a correct solution.
+// A simulated student of chapter 12: for each rule, the code that replaces its todos, in order. The
+// code is obvious but wrong until the student `knows` the attack that exposes the mistake. With
+// every attack known, it is a correct solution.
 
 import type { Student } from '../student.ts';
 import { all } from '../student.ts';

@@ -67,7 +67,6 @@ test('the summary of the test command names majority for a violation and a lost 
     tap,
     RegExp(`${prefix}The node violates .* See the rule's condition ${condition}\\.$`, 'm'),
   );
-  // An attack is a scripted run that exposes a mistake in one rule.
   t.match(tap, RegExp(`${prefix}The node loses the attack`, 'm'));
   t.end();
 });

@@ -1,6 +1,5 @@
 // The first symptom of some mistakes points away from their cause. Each test plants such a mistake
-// in a correct node, and checks that the grader's explanation points to the real cause. An attack
-// is a scripted run that exposes a mistake in one rule.
+// in a correct node, and checks that the grader's explanation points to the real cause.
 
 import test from 'tape';
 import { layOutSteps } from '../../../../lib/grader/render/steps.ts';

@@ -1,5 +1,5 @@
-// An attack is a scripted run that exposes a mistake in one rule. A node reports which rules fired
-// in a step (`fired`), but it must not be able to evade an attack by reporting nonsense there.
+// A node reports which rules fired in a step (`fired`), but it must not be able to evade an attack
+// by reporting nonsense there.
 
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';

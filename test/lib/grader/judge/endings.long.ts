@@ -1,6 +1,6 @@
-// An attack is a scripted run that exposes a mistake in one rule. Once it is lost, its ending (the
-// function `harm`) plays on, only to tell the student what the mistake can lead to. Whatever the
-// student's code does during an ending, the results must be the same.
+// Once an attack is lost, its ending (the function `harm`) plays on, only to tell the student what
+// the mistake can lead to. Whatever the student's code does during an ending, the results must be
+// the same.
 
 import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';

@@ -31,8 +31,8 @@ longTest('a node that throws in every election after the first fails paper and s
   const { failed, points, maxPoints } = graded({ chapter: '03-voting', node });
 
   t.deepEqual(failed.slice(-2), ['paper', 'safety']);
-  // Its other rules survive all 7 attacks (scripted runs against one rule each). That earns 12
-  // points, and the first goal, which needs only one election, earns 3.
+  // Its other rules survive all 7 attacks. That earns 12 points, and the first goal, which needs
+  // only one election, earns 3.
   t.deepEqual([points, maxPoints], [15, 30]);
   t.end();
 });

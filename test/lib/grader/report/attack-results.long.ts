@@ -1,6 +1,5 @@
-// An attack is a scripted run that exposes a mistake in one rule. These tests check what attacks
-// earn and cost. Chapter 3 has 30 points: 12 for its 7 attacks, 3 for its first goal, and 15 for
-// `safety` and the tests that need it.
+// These tests check what attacks earn and cost. Chapter 3 has 30 points: 12 for its 7 attacks, 3
+// for its first goal, and 15 for `safety` and the tests that need it.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
-// How the workshop (the editor for the exercises) shows a lost attack and its hints. An attack is
-// a short script that exposes a mistake in one rule. `visit` opens a page in a real browser, `stay`
-// goes on in the page that the test above has left, and `live` is the picture of the run.
+// How the workshop (the editor for the exercises) shows a lost attack and its hints. `visit` opens
+// a page in a real browser, `stay` goes on in the page that the test above has left, and `live` is
+// the picture of the run.
 
 import type { Page } from 'playwright-core';
 import { offersAfter } from '../../../../../chapters/teaching/exercises/after-solving.ts';

@@ -1,6 +1,6 @@
 // Once an exercise passes its own checks, the workshop (the editor in the browser) tries its rules
-// inside our next chapter, and with the student's saved earlier exercises. An attack is a script
-// that tests one rule. `visit` opens a page, and `stay` goes on in the page of the test above.
+// inside our next chapter, and with the student's saved earlier exercises. `visit` opens a page,
+// and `stay` goes on in the page of the test above.
 
 import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';

@@ -1,5 +1,5 @@
 // The buttons "Download all work" and "Load work" of the workshop (the editor for the exercises),
-// in a real browser. An attack is a short script that tests one rule of an exercise.
+// in a real browser.
 
 import { join } from 'node:path';
 import { chapter as roles } from '../../../../../chapters/01-roles/teaching/chapter.ts';

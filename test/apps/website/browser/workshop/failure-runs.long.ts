@@ -1,6 +1,6 @@
-// When a student's rule loses an attack (a script that exposes one mistake), the workshop shows the
-// run as an interactive figure. These tests play such figures without a browser. A "live" run is
-// one in which a reader can make moves, and `playOnToHarm` continues a loss until it does damage.
+// When a student's rule loses an attack, the workshop shows the run as an interactive figure. These
+// tests play such figures without a browser. A "live" run is one in which a reader can make moves,
+// and `playOnToHarm` continues a loss until it does damage.
 
 import test from 'tape';
 import { positionAfterNext, isAtEnd } from '../../../../../apps/website/browser/figure/position.ts';

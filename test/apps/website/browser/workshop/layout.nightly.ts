@@ -1,6 +1,6 @@
 // On a laptop, the workshop (the editor for the exercises) has room for the code and the picture,
-// opens the rule that fails, and lets a student skip to another. An attack is a script that tests
-// one rule. `visit` opens a page, and `stay` goes on in the page of the test above.
+// opens the rule that fails, and lets a student skip to another. `visit` opens a page, and `stay`
+// goes on in the page of the test above.
 
 import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';

@@ -1,7 +1,7 @@
 // The workshop (the editor for the exercises) and the site's search, in a real browser. A workshop
 // takes seconds to start, so `visit` opens one, and each `stay` goes on in the page of the test
-// above. `live` is the picture of the cluster, and an attack is a script that tests one rule.
-// `waitForVerdict` throws unless the final verdict has the given words.
+// above. `live` is the picture of the cluster. `waitForVerdict` throws unless the final verdict has
+// the given words.
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,6 +1,6 @@
 // The logic of the workshop (the editor for the exercises), without a browser: which rule a line
 // belongs to, what is folded, and what the verdict claims. A "blank" is an exercise as we hand it
-// out, with todos in its unwritten rules. An attack is a short script that tests one rule.
+// out, with todos in its unwritten rules.
 
 import test from 'tape';
 import { findApiCommentRanges } from '../../../../../apps/website/browser/workshop/api-comments.ts';
