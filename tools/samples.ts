@@ -1,10 +1,10 @@
-// Keeps the sample output in README.md and docs/grading.md true, by running the commands that those
-// pages show. The sample student, Ada, hands in a faulty solution of chapter 3 as ada.ts. Excerpts
-// are chosen by position or by the syntax of TAP (the test output format), never by our wording, so
-// that they survive a rewording.
+// Keeps the sample output in README.md, docs/grading.md, and docs/student-guide.md true, by running
+// the commands that those pages show on faulty solutions of chapter 3. The sample student, Ada,
+// hands hers in as ada.ts. Excerpts are chosen by position or by the syntax of TAP (the test output
+// format), never by our wording, so that they survive a rewording.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { GeneratedFiles } from '../apps/generate/walkthroughs/files.ts';
@@ -17,14 +17,17 @@ import { stripStyles } from '../lib/terminal/text.ts';
 import { parseTrace } from '../lib/trace/format.ts';
 import { forgetfulVoterSource } from '../test/grading-guide.ts';
 
-/** The exit code of `grade` and `test` for a submission that fails. */
+/** The exit code of `grade`, `test`, and `watch --once` for a submission that fails. */
 const failureExitCode = 1;
+
+const studentGuideFile = 'docs/student-guide.md';
 
 export async function generateSampleFiles(): Promise<GeneratedFiles> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-samples-'));
   return new Map([
     ['README.md', await rewriteReadme(readPackageFile('README.md'), folder.path)],
     ['docs/grading.md', rewriteGuide(readPackageFile('docs/grading.md'), folder.path)],
+    [studentGuideFile, rewriteStudentGuide(readPackageFile(studentGuideFile), folder.path)],
   ]);
 }
 
@@ -49,22 +52,16 @@ function rewriteGuide(page: string, folder: string): string {
   // The guide shows three commands: grade, export the failing run as Markdown, and test.
   const [gradeCommand = '', exportCommand = '', testCommand = ''] =
     page.match(/(?<=^npx raft-notebook ).*/gm) ?? [];
-  const runCli = (args: string, expectedExitCode = 0) =>
-    runInShell(
-      `"${process.execPath}" "${join(packageRoot, 'bin/raft-notebook.js')}" ${args}`,
-      folder,
-      expectedExitCode,
-    );
 
   // `grade` prints the file's name, the list of tests, and then the verdict. Each begins with an
   // unindented line after an empty one.
   // The export must come second, because it reads a trace that `grade` has written.
   writeFileSync(join(folder, 'ada.ts'), forgetfulVoterSource);
-  const gradeOutput = runCli(gradeCommand, failureExitCode);
+  const gradeOutput = runCli(gradeCommand, folder, failureExitCode);
   const [, testList = '', ...verdict] = gradeOutput.split(/\n\n(?=\S)/);
-  const exportOutput = runCli(exportCommand);
+  const exportOutput = runCli(exportCommand, folder);
   const tap = buildExcerpt(
-    runCli(testCommand, failureExitCode),
+    runCli(testCommand, folder, failureExitCode),
     firstTwoLines,
     firstFailureUpToStack,
     startOfVerdict,
@@ -75,7 +72,7 @@ function rewriteGuide(page: string, folder: string): string {
 
   // The last sample is the final paragraph of the output after Ada has fixed her mistake.
   writeFileSync(join(folder, 'ada.ts'), readPackageFile('chapters/03-voting/voting.ts'));
-  const fixedSummary = runCli(gradeCommand).split('\n\n').slice(-1);
+  const fixedSummary = runCli(gradeCommand, folder).split('\n\n').slice(-1);
   return fillSamples(page, [
     ['…', testList, '…'],
     [verdict.join('\n\n')],
@@ -83,6 +80,23 @@ function rewriteGuide(page: string, folder: string): string {
     [tap],
     ['…', ...fixedSummary],
   ]);
+}
+
+function rewriteStudentGuide(page: string, folder: string): string {
+  const [commandLine, args = ''] = matchOrThrow(/^\$ npx raft-notebook (.*)/m, page);
+
+  // A verdict quotes the faulty rule. So that it gives away no answer, the mistake is in one that
+  // the exercise supplies: refuse-stale-candidate also restarts the election timer.
+  const source = readPackageFile('chapters/03-voting/voting.ts').replace(
+    /name: 'refuse-stale-candidate'[^]*?then\(.*\n/,
+    '$&    act.restartElectionTimer();\n',
+  );
+  mkdirSync(join(folder, 'chapters/03-voting'), { recursive: true });
+  writeFileSync(join(folder, 'chapters/03-voting/exercise.ts'), source);
+
+  // The crosses in the list of tests are indented, and the one that begins the verdict is not.
+  const verdict = buildExcerpt(runCli(args, folder, failureExitCode), /^✗[^]*/m);
+  return fillSamples(page, [[commandLine, verdict]]);
 }
 
 const firstTwoLines = /^.*\n.*/;
@@ -124,6 +138,11 @@ async function drawStep(command: string): Promise<string> {
     .slice(2, -2)
     .map((line) => stripStyles(line).trimEnd())
     .join('\n');
+}
+
+function runCli(args: string, cwd: string, expectedExitCode = 0): string {
+  const program = join(packageRoot, 'bin/raft-notebook.js');
+  return runInShell(`"${process.execPath}" "${program}" ${args}`, cwd, expectedExitCode);
 }
 
 function runInShell(command: string, cwd: string, expectedExitCode: number): string {

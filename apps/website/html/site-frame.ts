@@ -187,6 +187,7 @@ function listSidebarLinks(): SidebarLink[] {
   return [
     { file: tourPagePath, title: 'Raft in ten minutes' },
     overviewPage,
+    { file: 'docs/student-guide.md', title: 'Student guide' },
     ...lessons,
     { file: challengesPagePath, title: 'Challenges' },
     { file: playgroundPagePath, title: 'Playground' },
