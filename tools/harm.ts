@@ -8,7 +8,12 @@ import type { Property, Violation } from '../lib/checks/property.ts';
 import { describeViolationFacts } from '../lib/checks/property.ts';
 import { harmPagePathOf, harmRunNameOf } from '../lib/checks/stakes.ts';
 import { dropFiredRulesIfDifferent } from '../lib/grader/render/trace.ts';
-import { lessonLink, pathBetween, ruleLink } from '../apps/generate/walkthroughs/links.ts';
+import {
+  citationsUrlFrom,
+  lessonLink,
+  pathBetween,
+  ruleLink,
+} from '../apps/generate/walkthroughs/links.ts';
 import { parseChapterNumber } from '../lib/chapter/files.ts';
 import type { PageFiles } from '../apps/generate/walkthroughs/run-page.ts';
 import {
@@ -260,6 +265,7 @@ function renderPage(harmRun: HarmRun, trace: Trace): PageFiles {
     node: resolveChapterNode(chapter, trace.header),
     name: harmRunNameOf(property),
     linkTo: (rule) => ruleLink(page, chapter, rule),
+    citationsUrl: citationsUrlFrom(page),
   });
 
   const lines = joinLineBlocks(

@@ -97,7 +97,10 @@ async function assertAllCommandsWork(t: test.Test, cwd: string): Promise<void> {
   );
   t.ok(inLessons.includes('run 01-roles'), 'the commands of the lessons are found');
 
-  for (const command of new Set([...inLessons, ...inHeaders, ...listWalkthroughCommands()])) {
+  // One generator writes `watch N` into every lesson, so the header's `watch 3` stands for them.
+  const toRun = inLessons.filter((command) => isNightly || !/^watch \d+$/.test(command));
+
+  for (const command of new Set([...toRun, ...inHeaders, ...listWalkthroughCommands()])) {
     await assertCommandWorks(t, cwd, command);
   }
 }

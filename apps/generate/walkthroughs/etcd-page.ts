@@ -10,7 +10,7 @@ import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
 import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
 import { stakeLines, buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthrough.ts';
-import { generatedNote } from './links.ts';
+import { citationsUrlFrom, generatedNote } from './links.ts';
 import type { PageFiles } from './run-page.ts';
 import { renderTerminalCommand, stepThroughHeading, assembleWalkthroughFiles } from './run-page.ts';
 
@@ -29,6 +29,7 @@ export function generateEtcdWalkthroughFiles(chapters: readonly Chapter[]): Page
   const walkthrough = buildWalkthrough(trace, {
     node: chapter.node,
     name: scenario,
+    citationsUrl: citationsUrlFrom(runPath),
     broken: { violation, says: stateMachineSafety.says, isGuarantee: true },
   });
 

@@ -5,6 +5,7 @@
 import { posix } from 'node:path';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { listGaps } from '../../../lib/exercise/gaps.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import {
   renderChapterTable,
@@ -18,7 +19,7 @@ import { drawExperimentPicture } from './experiment.ts';
 import { drawInstantsPicture } from './instants.ts';
 import { parseFigureMarker } from '../../website/browser/figure/marker.ts';
 import { overviewPage, safetyPage } from './links.ts';
-import { renderExerciseInvitation } from './exercise.ts';
+import { lessonWarning, renderExerciseInvitation } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { LessonPicture } from './pictures.ts';
 import { drawLogsPictures, renderMainPicture } from './pictures.ts';
@@ -133,13 +134,20 @@ function createLessonFillers(
     return renderRuleCard(lesson, chapter, rule, joinSources([...helpers, declaration]));
   };
 
+  const renderFold = (cardNames: readonly string[]) => {
+    const ruleNames = cardNames.map((names) => names.split(' ')[0]);
+    const hasGap = listGaps(chapter).some(({ rule }) => ruleNames.includes(rule.name));
+    return renderFoldedRules(cardNames.map(renderCard), hasGap);
+  };
+
   return {
+    warning: () => [lessonWarning],
     // `<!-- rules: start-election, become-leader -->` shows those two rules with their code.
     // Without an argument, the marker lists all the rules.
     rules: (argument) =>
       argument === undefined
         ? renderRulesInOrder(lesson, chapters, chapter)
-        : renderFoldedRules(argument.split(', ').map(renderCard)),
+        : renderFold(argument.split(', ')),
     exercise: () => renderExerciseInvitation(chapter),
     scenarios: () => renderScenarioIndexLink(lesson, chapter),
     neighbors: () => ['---', '', renderNeighborLinks(lesson, chapters)],

@@ -42,12 +42,19 @@ export function renderRuleCard(
   return card.map((line) => `> ${line}`.trimEnd());
 }
 
-/** Folds the cards of the rules behind one idea, so that a reader can skip them. */
-export const renderFoldedRules = (cards: readonly (readonly string[])[]): readonly string[] =>
-  markdownDetails(
-    cards.length > 1 ? `The ${cards.length} rules that do this` : 'The rule that does this',
-    joinLineBlocks(...cards),
-  );
+/**
+ * Folds the cards of the rules behind one idea, so that a reader can skip them. The warning is in
+ * the summary, because a reader may have jumped here past the one at the top of the lesson.
+ */
+export function renderFoldedRules(
+  cards: readonly (readonly string[])[],
+  hasGap: boolean,
+): readonly string[] {
+  const title =
+    cards.length > 1 ? `The ${cards.length} rules that do this` : 'The rule that does this';
+  const warning = hasGap ? ' (the code gives away part of the exercise)' : '';
+  return markdownDetails(title + warning, joinLineBlocks(...cards));
+}
 
 /** Lists every rule of a chapter, and marks those that are new or changed in it. */
 export function renderRulesInOrder(

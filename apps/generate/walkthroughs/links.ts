@@ -7,6 +7,7 @@ import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { RunAddress } from '../../../lib/chapter/files.ts';
 import { parseChapterNumber, lessonFile, runFilesPath } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
+import { citationsFile } from '../../../lib/presentation/walkthrough/citations.ts';
 import { markdownCode, escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
 export const runPageFile = (run: RunAddress) => `${runFilesPath(run)}.md`;
@@ -62,6 +63,9 @@ export function ruleLink(page: string, chapter: Chapter, rule: RuleInfo): string
 /** The relative path from one file to another. */
 export const pathBetween = (from: string, to: string): string =>
   posix.relative(posix.dirname(from), to);
+
+/** The relative path to the file that explains citations such as "§5.2". */
+export const citationsUrlFrom = (page: string): string => pathBetween(page, citationsFile);
 
 /** A chapter's Raft as one program. */
 export const singleFileRaftPath = (chapter: string): string => `traces/${chapter}/raft.ts`;

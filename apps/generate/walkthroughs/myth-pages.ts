@@ -116,7 +116,9 @@ function renderClaimAsRule(myth: VariantMyth, ruleSources: readonly string[]): r
   return joinLineBlocks(
     ['## The claim as a rule'],
     removedNames.length > 0 ? [`Without ${list(removedNames)}.`] : [],
-    ruleSources.length > 0 ? markdownDetails('Show the code', code) : [],
+    ruleSources.length > 0
+      ? markdownDetails('Show the code (it may give away an exercise)', code)
+      : [],
   );
 }
 

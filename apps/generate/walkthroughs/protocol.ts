@@ -6,6 +6,7 @@ import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { joinLineBlocks, list, formatValue } from '../../../lib/trace/format-values.ts';
+import { renderRulePageWarning } from './exercise.ts';
 import type { FinalRule } from './final-rule.ts';
 import { formatUnindentedSource } from './final-rule.ts';
 import { findRuleLineAddress } from './one-file.ts';
@@ -49,6 +50,7 @@ export function renderProtocolPage(
     [generatedNote],
     [`# The whole protocol of chapter ${parseChapterNumber(chapter.name)}`],
     [`*${lessonLink(protocolFile(chapter.name), chapter)}*`],
+    renderRulePageWarning(protocolFile(chapter.name)),
     ['## State'],
     ['In parentheses: what node A of a new cluster starts with. Other fields are empty at first.'],
     renderStateFields(chapter, collectDocs(members)),

@@ -20,6 +20,7 @@ import { buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthro
 import { generateContradictionFiles, renderContradictionImage } from './contradiction.ts';
 import {
   challengesFile,
+  citationsUrlFrom,
   generatedNote,
   runIndexFile,
   lessonLink,
@@ -130,6 +131,7 @@ export function buildWalkthroughOptions(
     node: resolveChapterNode(chapter, header),
     name: header.scenario,
     linkTo: (rule) => ruleLink(runPageFile(header), chapter, rule),
+    citationsUrl: citationsUrlFrom(runPageFile(header)),
     ...(broken && { broken }),
   };
 }

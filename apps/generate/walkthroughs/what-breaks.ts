@@ -20,6 +20,7 @@ import {
 } from '../../../lib/search/missing-part.ts';
 import { joinLineBlocks, describeAct, formatFields } from '../../../lib/trace/format-values.ts';
 import { listViolationFacts } from '../../../lib/checks/property.ts';
+import { renderRulePageWarning } from './exercise.ts';
 import { lessonLink, whatBreaksFile, generatedNote } from './links.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import { findPropertyHarm } from '../../../lib/chapter/rubric.ts';
@@ -40,6 +41,7 @@ export function renderWhatBreaksPage(
     [generatedNote],
     [`# What breaks without each rule of chapter ${parseChapterNumber(chapter.name)}`],
     [`*${lessonLink(whatBreaksFile(chapter.name), chapter)}*`],
+    renderRulePageWarning(whatBreaksFile(chapter.name)),
     [
       'What happens if you leave out a rule, or only one of its conditions? Open a line to see what goes wrong, or what fails to happen.',
     ],

@@ -6,8 +6,8 @@ import { pictureCaptionPattern } from './captions.ts';
 import { highlightDiff, highlightTypeScript } from './highlight.ts';
 import { createMarkdownParser } from './markdown.ts';
 
-/** Instructions for a terminal, which a reader of the website can do without. */
-const terminalRegion = /^<!-- terminal -->$.*?^<!-- \/terminal -->$/gms;
+/** Instructions for a terminal, or a lesson's warning to those who read it in an editor. */
+const regionOffTheWebsite = /^<!-- (terminal|warning) -->$.*?^<!-- \/\1 -->$/gms;
 
 /** The content of an element such as `<div data-logs>`, which stands in for an interactive part. */
 const placeholderContent = /(?<=^<div data-\w+>)$.*?^(?=<\/div>$)/gms;
@@ -15,7 +15,7 @@ const placeholderContent = /(?<=^<div data-\w+>)$.*?^(?=<\/div>$)/gms;
 /** Removes the parts of a Markdown page that the website doesn't show. */
 export const stripForWebsite = (text: string): string =>
   text
-    .replace(terminalRegion, '')
+    .replace(regionOffTheWebsite, '')
     .replace(placeholderContent, '')
     .replace(pictureCaptionPattern, '');
 

@@ -9,6 +9,7 @@ import { writeAtomically } from '../../trace/files.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';
 import type { Trace, TraceHeader } from '../../trace/trace.ts';
 import { joinLineBlocks } from '../../trace/format-values.ts';
+import { citationsFile, extractCitationsSection } from './citations.ts';
 import { glossaryFile, embedGlossary } from './glossary.ts';
 import { escapeMarkdown } from './markdown.ts';
 import { stakeLines, buildWalkthrough } from './walkthrough.ts';
@@ -35,7 +36,8 @@ export function writeWalkthroughPage(
     questions,
   );
   const withGlossary = embedGlossary(lines, readPackageFile(glossaryFile));
-  const page = joinLineBlocks(withGlossary, [formatFileMark('story')]);
+  const citations = extractCitationsSection(readPackageFile(citationsFile));
+  const page = joinLineBlocks(withGlossary, citations, [formatFileMark('story')]);
   return writeWithPictures(file, page, pictures, checkPicture);
 }
 
