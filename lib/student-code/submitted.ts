@@ -136,7 +136,7 @@ function findNamesake(
   return meansPackageFile ? undefined : namesake;
 }
 
-/** The Node.js modules that people debug with. The folder builtins/ has stand-ins for them. */
+/** The Node.js modules that people debug with. lib/grader/sandbox/builtins/ has stand-ins. */
 const builtinModules = /^(?:node:)?(assert|util)(?:\/strict)?$/;
 
 /**

@@ -1,6 +1,6 @@
 // The example test that `init` gives a student, who adds their own tests of the capstone to it.
 //
-// It has a folder of its own, with its own settings for the editor. In capstone/, its import of
+// It has a folder of its own, with its own settings for the editor. In `capstone/`, its import of
 // tape would give raft.ts the types of Node.js, so the editor would accept what `watch` refuses.
 
 import { posix } from 'node:path';

@@ -124,8 +124,8 @@ function renderRuleChecksums(): string {
 
 /**
  * Lists the files in traces/ that are of a kind that this stage writes, but that it has not
- * generated this time. In myths/ and etcd/, only pictures count, because the traces there come from
- * elsewhere.
+ * generated this time. In traces/myths/ and traces/etcd/, only pictures count, because the traces
+ * there come from elsewhere.
  */
 function listStaleFiles(generated: GeneratedFiles): string[] {
   const chapterOutput = /^traces\/\d\d-.*\.(md|svg|jsonl)$/;

@@ -117,7 +117,7 @@ function listPossibleScripts(
     if (named) return named.name === chapter.name;
     // A project may have the handout of an instructor's own chapter that is not graded now.
     if (path.at(-3) === 'chapters' && isOwnChapterName(path.at(-2) ?? '')) return false;
-    // Our own `chapters/exercise-plans.ts` is no exercise.
+    // Our own `chapters/teaching/exercises/exercise-plans.ts` is no exercise.
     return isOnlyChapter && !(isInClone && path.includes('chapters'));
   });
 }

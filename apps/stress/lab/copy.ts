@@ -171,7 +171,7 @@ class PackageCopier {
 
     const folder = resolveGoImport(path, dirname(importer.path), this.lab);
     if (folder === undefined) {
-      // Unlike Go's own packages, a third-party library begins with a domain: github.com/….
+      // Unlike Go's own packages, a third-party library begins with a domain: `github.com/…`.
       if (/^[^/]*\./.test(path)) this.needsLibraries = true;
       return path;
     }
