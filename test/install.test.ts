@@ -9,6 +9,7 @@ import { listProjectFilesIn } from '../apps/generate/walkthroughs/files.ts';
 import { parse } from 'yaml';
 import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';
+import { needsPosixShell } from './capabilities.ts';
 
 test('an install without dist/ says why, and gives the same commands as docs/install.md', (t) => {
   const bin = join(createFolderWith({}), 'bin');
@@ -64,14 +65,14 @@ function runCiAs(userId: number, toolOverrides = {}): string {
   return String(stdout);
 }
 
-test('as root, .ci/run installs a missing package without sudo', (t) => {
+test('as root, .ci/run installs a missing package without sudo', needsPosixShell, (t) => {
   const output = runCiAs(root, { sudo: 'exit 1' });
 
   t.equal(output, 'apt-get update\napt-get install\n1 passed, 0 failed\n');
   t.end();
 });
 
-test('as an ordinary user, .ci/run installs a missing package with sudo', (t) => {
+test('as an ordinary user, .ci/run installs a missing package with sudo', needsPosixShell, (t) => {
   const output = runCiAs(ordinaryUser, { sudo: 'echo sudo "$@"' });
 
   // "sudo apt-get install --yes --no-install-recommends fonts-liberation"
@@ -79,7 +80,7 @@ test('as an ordinary user, .ci/run installs a missing package with sudo', (t) =>
   t.end();
 });
 
-test('if sudo fails, .ci/run says what to install, and counts a failure', (t) => {
+test('if sudo fails, .ci/run says what to install, and counts a failure', needsPosixShell, (t) => {
   const output = runCiAs(ordinaryUser, { sudo: 'exit 1' });
 
   // "… to run: apt-get install --yes --no-install-recommends fonts-liberation."
@@ -87,7 +88,7 @@ test('if sudo fails, .ci/run says what to install, and counts a failure', (t) =>
   t.end();
 });
 
-test('.ci/run ends with a total if an install runs out of time', (t) => {
+test('.ci/run ends with a total if an install runs out of time', needsPosixShell, (t) => {
   // `timeout` exits with 124 if its command took too long. The first such command is `npm ci`.
   const output = runCiAs(root, { timeout: 'exit 124' });
 
@@ -95,18 +96,22 @@ test('.ci/run ends with a total if an install runs out of time', (t) => {
   t.end();
 });
 
-test('.ci/run installs the Delve that fits its Go, from conda-forge or else from source', (t) => {
-  // This Go is newer than the fake Delve (Go's debugger), which has version 1.22.
-  const go = '[ "$1" = version ] && echo go1.24.3 || echo go "$@"';
+test(
+  '.ci/run installs the Delve that fits its Go, from conda-forge or else from source',
+  needsPosixShell,
+  (t) => {
+    // This Go is newer than the fake Delve (Go's debugger), which has version 1.22.
+    const go = '[ "$1" = version ] && echo go1.24.3 || echo go "$@"';
 
-  const withMicromamba = runCiAs(root, { go, micromamba: 'echo "$@"' });
-  const withoutMicromamba = runCiAs(root, { go });
+    const withMicromamba = runCiAs(root, { go, micromamba: 'echo "$@"' });
+    const withoutMicromamba = runCiAs(root, { go });
 
-  t.match(withMicromamba, /conda-forge delve=1\.24\n1 passed/);
-  // "go install github.com/go-delve/delve/cmd/dlv@v1.24"
-  t.match(withoutMicromamba, /go install .*dlv@v1\.24\n1 passed/);
-  t.end();
-});
+    t.match(withMicromamba, /conda-forge delve=1\.24\n1 passed/);
+    // "go install github.com/go-delve/delve/cmd/dlv@v1.24"
+    t.match(withoutMicromamba, /go install .*dlv@v1\.24\n1 passed/);
+    t.end();
+  },
+);
 
 const readWorkflow = (name) => parse(readPackageFile(`.github/workflows/${name}.yml`));
 

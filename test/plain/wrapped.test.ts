@@ -15,6 +15,7 @@ import { computeStatesByStep } from '../../lib/trace/trace.ts';
 import { createEmptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
 import { longTest } from '../tiers.ts';
+import { needsPython3 } from '../capabilities.ts';
 
 /** Records how A is elected and commits x=1, and B restarts. `edits` patch the Python source. */
 function recordWrappedNode(t, edits = []) {
@@ -67,16 +68,20 @@ longTest('a trace that $private makes too long for an HTML report is embedded wi
   t.end();
 });
 
-test('if two processes of a node differ in $private, the error names it without quoting it', (t) => {
-  // The grader compares the answers of two processes. This padding depends on the process ID.
-  const edit = padHistory('(__import__("os").getpid() % 9973)');
+test(
+  'if two processes of a node differ in $private, the error names it without quoting it',
+  needsPython3,
+  (t) => {
+    // The grader compares the answers of two processes. This padding depends on the process ID.
+    const edit = padHistory('(__import__("os").getpid() % 9973)');
 
-  t.throws(
-    () => recordWrappedNode(t, [edit]),
-    /their answers differed in \$private\. An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map\.$/,
-  );
-  t.end();
-});
+    t.throws(
+      () => recordWrappedNode(t, [edit]),
+      /their answers differed in \$private\. An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map\.$/,
+    );
+    t.end();
+  },
+);
 
 /** Answers with 290,000 characters in one field, just below the limit for a single answer. */
 class LargeNode extends JsonNode {

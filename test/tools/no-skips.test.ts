@@ -27,3 +27,18 @@ test('looking for a browser and for Go prints nothing if they are missing', (t) 
   t.equal(String(stdout), 'true\n', "the only output is the script's own: Go is skipped");
   t.end();
 });
+
+test('a test that needs a missing shell is skipped, but not with NO_SKIPS', (t) => {
+  const script = `const { skipUnlessPossible } = require('./test/capabilities.ts');
+    const startShell = () => require('node:child_process').execFileSync('no-such-shell');
+    console.log(JSON.stringify([startShell, () => {}].map(skipUnlessPossible)));`;
+  const findSkips = (NO_SKIPS) => {
+    const options = { cwd: packageRoot, env: { ...process.env, NO_SKIPS } };
+    const { stdout } = spawnSync(process.execPath, ['-e', script], options);
+    return JSON.parse(String(stdout)).map(({ skip }) => skip);
+  };
+
+  t.deepEqual(findSkips(''), [true, false]);
+  t.deepEqual(findSkips('1'), [false, false]);
+  t.end();
+});

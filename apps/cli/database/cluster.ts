@@ -151,7 +151,9 @@ async function runCluster(flags: Flags): Promise<void> {
   for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
   if (leader) {
     const keyUrl = `${processes.urlOf(leader.id)}x`;
-    console.log(`\nTry: curl -X PUT ${keyUrl} -d 1\n     curl ${keyUrl}\n`);
+    // In Windows PowerShell, a plain `curl` is an alias of another command.
+    const curl = process.platform === 'win32' ? 'curl.exe' : 'curl';
+    console.log(`\nTry: ${curl} -X PUT ${keyUrl} -d 1\n     ${curl} ${keyUrl}\n`);
   } else {
     console.log(`\n${describeClusterAvailability(await processes.statuses())}\n`);
   }

@@ -15,6 +15,7 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import { createEmptyFolder, readFilesIn, copyReleasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 import { mockFs } from '../../mock-fs.ts';
+import { needsFolderSync } from '../../capabilities.ts';
 
 const cluster = createClusterConfig(3, 8000);
 const ownerA = computeDiskOwner('A', cluster);
@@ -305,22 +306,18 @@ test("a node's files are complete even if the system writes only 7 bytes at a ti
   t.end();
 });
 
-test(
-  'each new folder is synced, and so is its parent',
-  { skip: process.platform === 'win32' },
-  (t) => {
-    const parent = createEmptyFolder(t);
-    const syncedInodes: number[] = [];
-    const restore = mockFs(t, 'fsyncSync', (file) => syncedInodes.push(fs.fstatSync(file).ino));
+test('each new folder is synced, and so is its parent', needsFolderSync, (t) => {
+  const parent = createEmptyFolder(t);
+  const syncedInodes: number[] = [];
+  const restore = mockFs(t, 'fsyncSync', (file) => syncedInodes.push(fs.fstatSync(file).ino));
 
-    // This creates the folders data and data/A.
-    openNodeFolder(join(parent, 'data'), ownerA);
-    restore();
+  // This creates the folders data and data/A.
+  openNodeFolder(join(parent, 'data'), ownerA);
+  restore();
 
-    for (const folder of ['.', 'data', 'data/A']) {
-      const { ino } = fs.statSync(join(parent, folder));
-      t.ok(syncedInodes.includes(ino), folder);
-    }
-    t.end();
-  },
-);
+  for (const folder of ['.', 'data', 'data/A']) {
+    const { ino } = fs.statSync(join(parent, folder));
+    t.ok(syncedInodes.includes(ino), folder);
+  }
+  t.end();
+});

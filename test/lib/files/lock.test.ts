@@ -11,26 +11,31 @@ import { tryLock } from '../../../lib/files/lock.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { longTest } from '../../tiers.ts';
+import { needsSymlinks } from '../../capabilities.ts';
 
-test('a lock holds for every path to its folder, and for no other folder', async (t) => {
-  const data = createEmptyFolder(t);
-  const folder = join(data, 'A');
-  const link = join(data, 'link');
-  const moved = join(data, 'moved');
-  fs.mkdirSync(folder);
-  fs.symlinkSync(folder, link);
+test(
+  'a lock holds for every path to its folder, and for no other folder',
+  needsSymlinks,
+  async (t) => {
+    const data = createEmptyFolder(t);
+    const folder = join(data, 'A');
+    const link = join(data, 'link');
+    const moved = join(data, 'moved');
+    fs.mkdirSync(folder);
+    fs.symlinkSync(folder, link);
 
-  const simultaneousLocks = await Promise.all([folder, link, `${folder}/../A/`].map(tryLock));
-  fs.renameSync(folder, moved);
-  const lockAfterMove = await tryLock(moved);
-  const lockOfParent = await tryLock(data);
+    const simultaneousLocks = await Promise.all([folder, link, `${folder}/../A/`].map(tryLock));
+    fs.renameSync(folder, moved);
+    const lockAfterMove = await tryLock(moved);
+    const lockOfParent = await tryLock(data);
 
-  t.equal(simultaneousLocks.filter(Boolean).length, 1, 'one of three attempts succeeds');
-  t.notOk(lockAfterMove, 'the folder stays locked after it was moved');
-  t.ok(lockOfParent, 'another folder is free');
+    t.equal(simultaneousLocks.filter(Boolean).length, 1, 'one of three attempts succeeds');
+    t.notOk(lockAfterMove, 'the folder stays locked after it was moved');
+    t.ok(lockOfParent, 'another folder is free');
 
-  for (const unlock of [...simultaneousLocks, lockOfParent]) unlock?.();
-});
+    for (const unlock of [...simultaneousLocks, lockOfParent]) unlock?.();
+  },
+);
 
 /** Starts a process that locks the folder and keeps running. Returns it once it has the lock. */
 async function lockInChildProcess(t, folder) {

@@ -10,6 +10,7 @@ import { readFileWithLimit } from '../../../lib/files/read-with-limit.ts';
 import { runCliIn } from '../../apps/cli/command.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { longTest } from '../../tiers.ts';
+import { needsDeviceFiles } from '../../capabilities.ts';
 
 const megabyte = 1_000_000;
 
@@ -28,10 +29,8 @@ test('a file may be as large as the limit, but not one byte larger', (t) => {
   t.end();
 });
 
-test('a device that never ends is refused once it exceeds the limit', (t) => {
-  if (process.platform !== 'win32') {
-    t.throws(() => readFileWithLimit('/dev/zero', megabyte), /at most 1 MB, but got more$/);
-  }
+test('a device that never ends is refused once it exceeds the limit', needsDeviceFiles, (t) => {
+  t.throws(() => readFileWithLimit('/dev/zero', megabyte), /at most 1 MB, but got more$/);
   t.end();
 });
 

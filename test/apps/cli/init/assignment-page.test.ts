@@ -6,6 +6,7 @@ import test from 'tape';
 import { readAssignmentPage } from '../../../../apps/cli/init/assignment-page.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
+import { needsSymlinks } from '../../../capabilities.ts';
 
 /** Bytes that are not UTF-8. */
 const png = Buffer.from([0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0xff]);
@@ -27,9 +28,6 @@ function createChapter(t, text) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content);
   }
-  symlinkSync('x.ts', join(folder, 'link.png'));
-  symlinkSync('notes.md', join(folder, 'link.md'));
-  symlinkSync('..', join(folder, 'up'));
   mkdirSync(join(folder, 'folder.png'));
   return folder;
 }
@@ -99,8 +97,6 @@ test('a picture that is missing, private, or elsewhere is refused with the reaso
     ['x.ts', 'is not a picture'],
     ['x.ts#.png', 'is not a picture'],
     ['folder.png', 'is not a file'],
-    ['link.png', 'is reached through a symbolic link'],
-    ['up/out.png', 'is reached through a symbolic link'],
     ['../out.png', "is outside the chapter's folder"],
     ['img/%2E%2E/%2E%2E%2Fout.png', "is outside the chapter's folder"],
     ['/a.png', "is outside the chapter's folder"],
@@ -119,7 +115,19 @@ test('the page itself must be a Markdown file that really is in the folder', (t)
 
   t.match(findRefusal(folder, 'gone.md'), /gone\.md does not exist/);
   t.match(findRefusal(folder, 'x.ts'), /x\.ts is not a `\.md` file/);
-  t.match(findRefusal(folder, 'link.md'), /link\.md is reached through a symbolic link/);
   t.match(findRefusal(folder, '../outside.md'), /outside\.md is outside the chapter's folder/);
+  t.end();
+});
+
+test('a page or a picture behind a symbolic link is refused', needsSymlinks, (t) => {
+  const folder = createChapter(t, '![](link.png)');
+  writeFileSync(join(folder, 'other.md'), '![](up/out.png)');
+  symlinkSync('x.ts', join(folder, 'link.png'));
+  symlinkSync('notes.md', join(folder, 'link.md'));
+  symlinkSync('..', join(folder, 'up'));
+
+  t.match(findRefusal(folder, 'README.md'), /link\.png, which is reached through a symbolic link/);
+  t.match(findRefusal(folder, 'other.md'), /out\.png, which is reached through a symbolic link/);
+  t.match(findRefusal(folder, 'link.md'), /link\.md is reached through a symbolic link/);
   t.end();
 });

@@ -15,6 +15,7 @@ import { createEmptyFolder } from '../../database/folders.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { needsPosixShell, needsPython3 } from '../../../capabilities.ts';
 
 /** The part of a diagram that draws one step. */
 const svgOfStep = (picture, step) => picture.split(`data-step="${step}"`)[1].split('</g>')[0];
@@ -74,12 +75,16 @@ longTest('only the latest runs of a test are kept', (t) => {
   t.end();
 });
 
-test("a program's commands are quoted, and its folder cannot pass for a flag", (t) => {
-  const words = formatNodeArguments('-mine', { build: 'cc -o raft raft.c', exec: './raft' });
+test(
+  "a program's commands are quoted, and its folder cannot pass for a flag",
+  needsPosixShell,
+  (t) => {
+    const words = formatNodeArguments('-mine', { build: 'cc -o raft raft.c', exec: './raft' });
 
-  t.equal(words, "./-mine --build 'cc -o raft raft.c' --exec ./raft");
-  t.end();
-});
+    t.equal(words, "./-mine --build 'cc -o raft raft.c' --exec ./raft");
+    t.end();
+  },
+);
 
 test('a run in which one step floods the network is saved, but gets no diagram', (t) => {
   const { node } = chapterNamed('01-roles');
@@ -106,28 +111,32 @@ test('a run in which one step floods the network is saved, but gets no diagram',
   t.end();
 });
 
-test('the diagram of a node that votes twice has both votes, each with its label', (t) => {
-  // The correct node remembers whom it has voted for. This one doesn't.
-  const forgetVote = ['self.votedFor = msg["from"]', 'pass'];
-  const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', [forgetVote]));
-  t.teardown(() => node.stop());
-  const properties = assignmentNamed('capstone-elect')
-    .rubric.checks.map(({ property }) => property)
-    .filter(({ name }) => name === 'A vote counts for one candidate');
-  // C votes for B in step 2, and for A in step 4.
-  const trace = record(node, { nodes: ['A', 'B', 'C'], properties }, (run) => {
-    for (const candidate of ['B', 'A']) {
-      run.timeout(candidate);
-      run.deliver('RequestVote', candidate, 'C');
-    }
-  });
-  const blamedStep = 2;
+test(
+  'the diagram of a node that votes twice has both votes, each with its label',
+  needsPython3,
+  (t) => {
+    // The correct node remembers whom it has voted for. This one doesn't.
+    const forgetVote = ['self.votedFor = msg["from"]', 'pass'];
+    const node = new ProcessNode(pythonWith('test/cases/capstone/correct.py', [forgetVote]));
+    t.teardown(() => node.stop());
+    const properties = assignmentNamed('capstone-elect')
+      .rubric.checks.map(({ property }) => property)
+      .filter(({ name }) => name === 'A vote counts for one candidate');
+    // C votes for B in step 2, and for A in step 4.
+    const trace = record(node, { nodes: ['A', 'B', 'C'], properties }, (run) => {
+      for (const candidate of ['B', 'A']) {
+        run.timeout(candidate);
+        run.deliver('RequestVote', candidate, 'C');
+      }
+    });
+    const blamedStep = 2;
 
-  const { picture } = writeRunTrace(trace, { folder: createEmptyFolder(t) }, blamedStep);
+    const { picture } = writeRunTrace(trace, { folder: createEmptyFolder(t) }, blamedStep);
 
-  t.equal(picture.match(/>my vote</g)?.length, 2, 'both replies are labeled "my vote"');
-  const textWithoutTags = picture.replace(/(<[^>]*>|\s)+/g, ' ');
-  // The text of step 3, "A's election timer runs out. …", is in between.
-  t.match(textWithoutTags, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);
-  t.end();
-});
+    t.equal(picture.match(/>my vote</g)?.length, 2, 'both replies are labeled "my vote"');
+    const textWithoutTags = picture.replace(/(<[^>]*>|\s)+/g, ' ');
+    // The text of step 3, "A's election timer runs out. …", is in between.
+    t.match(textWithoutTags, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);
+    t.end();
+  },
+);

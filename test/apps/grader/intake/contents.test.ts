@@ -1,11 +1,11 @@
 // A student may hand in a tar file, or a zip file that is compressed with Deflate64. The grader
 // reads these within the same limits as a plain zip file, or says why it can't.
 
-import { readFileSync, symlinkSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import test from 'tape';
-import { createSync, WriteEntry } from 'tar';
+import { createSync, Header, WriteEntry } from 'tar';
 import {
   listSubmissionContents,
   submissionLimits,
@@ -27,9 +27,15 @@ async function describeContents(files) {
 
 /** Returns the bytes of a tar file with these files, and with a symbolic link called link.ts. */
 function createTarWithLink(files) {
-  const cwd = createFolderWith(files);
-  symlinkSync('nowhere', join(cwd, 'link.ts'));
-  return Buffer.concat([...createSync({ cwd }, ['.'])]);
+  // A link is only a header. Making a real one would need a privilege on Windows.
+  const link = new Header({
+    path: './link.ts',
+    type: 'SymbolicLink',
+    linkpath: 'nowhere',
+    size: 0,
+  });
+  link.encode();
+  return Buffer.concat([link.block, ...createSync({ cwd: createFolderWith(files) }, ['.'])]);
 }
 
 test('a tar file is read like a folder, with or without gzip, but its links are not', async (t) => {

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import test from 'tape';
 import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
 import { listSubmissionContents } from '../../../../apps/grader/intake/contents.ts';
@@ -10,6 +10,7 @@ import { openIntakeItem } from '../../../../apps/grader/intake/items.ts';
 import { planCopy, writeCopy } from '../../../../apps/grader/submission/confine/copy-folder.ts';
 import { openProgramAtPath } from '../../../../apps/grader/submission/programs.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
+import { needsSymlinks } from '../../../capabilities.ts';
 
 /** Copies the raft.py in a submission, and returns the copy's folder. */
 async function copy(submission, { privatePaths = [], isPassedAlone = false } = {}) {
@@ -21,17 +22,24 @@ async function copy(submission, { privatePaths = [], isPassedAlone = false } = {
   return target;
 }
 
-const listTree = (folder) => readdirSync(folder, { recursive: true }).sort();
+const listTree = (folder) =>
+  readdirSync(folder, { recursive: true })
+    .map((path) => path.replaceAll(sep, '/'))
+    .sort();
 
-test("a copy has the program's data, dot files, and empty folders, but no links", async (t) => {
-  const folder = createFolderWith({ 'raft.py': '', '.env': '', 'data/node-1.json': '' });
-  mkdirSync(join(folder, 'logs'));
-  symlinkSync(createFolderWith({ 'classmate.py': '' }), join(folder, 'link'));
+test(
+  "a copy has the program's data, dot files, and empty folders, but no links",
+  needsSymlinks,
+  async (t) => {
+    const folder = createFolderWith({ 'raft.py': '', '.env': '', 'data/node-1.json': '' });
+    mkdirSync(join(folder, 'logs'));
+    symlinkSync(createFolderWith({ 'classmate.py': '' }), join(folder, 'link'));
 
-  const paths = listTree(await copy(folder));
+    const paths = listTree(await copy(folder));
 
-  t.deepEqual(paths, ['.env', 'data', 'data/node-1.json', 'logs', 'raft.py']);
-});
+    t.deepEqual(paths, ['.env', 'data', 'data/node-1.json', 'logs', 'raft.py']);
+  },
+);
 
 test('a program in a zip file gets its own folder, and nothing above it', async (t) => {
   const files = { 'notes.txt': '', 'capstone/raft.py': '', 'capstone/logs/old.log': '' };

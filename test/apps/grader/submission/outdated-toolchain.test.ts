@@ -13,9 +13,8 @@ import { buildGradebookRow } from '../../../../apps/grader/gradebook/summary.ts'
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
+import { needsPosixShell } from '../../../capabilities.ts';
 
-// The fake tools are shell scripts.
-const skip = process.platform === 'win32';
 const chapter = assignmentNamed('01-roles');
 
 /**
@@ -55,7 +54,7 @@ const gradeWithPython = (version, error) =>
 
 test(
   'a build error in the code or in go.mod gets a note about the Go version',
-  { skip },
+  needsPosixShell,
   async (t) => {
     const cases = [
       { version: '1.19.8', error: './raft.go:87:9: undefined: min' },
@@ -79,25 +78,33 @@ test(
   },
 );
 
-test('a compiler that crashes gets no note about the Go version', { skip }, async (t) => {
+test('a compiler that crashes gets no note about the Go version', needsPosixShell, async (t) => {
   const notes = await gradeWithGo('1.19.8', 'compile: signal: aborted');
 
   t.equal(notes, 'The submission cannot be loaded: compile: signal: aborted.');
 });
 
-longTest('a SyntaxError gets a note about the Python version, however new', { skip }, async (t) => {
-  const withOldPython = await gradeWithPython('3.8.20', 'SyntaxError: invalid syntax');
-  const withNewPython = await gradeWithPython('3.99.0', 'SyntaxError: invalid syntax');
+longTest(
+  'a SyntaxError gets a note about the Python version, however new',
+  needsPosixShell,
+  async (t) => {
+    const withOldPython = await gradeWithPython('3.8.20', 'SyntaxError: invalid syntax');
+    const withNewPython = await gradeWithPython('3.99.0', 'SyntaxError: invalid syntax');
 
-  t.match(withOldPython, /Python 3\.8\.20 might be too old/);
-  t.match(withNewPython, /Python 3\.99\.0 might be too old/);
-});
+    t.match(withOldPython, /Python 3\.8\.20 might be too old/);
+    t.match(withNewPython, /Python 3\.99\.0 might be too old/);
+  },
+);
 
-longTest('an IndentationError gets no note about the Python version', { skip }, async (t) => {
-  const notes = await gradeWithPython('3.8.20', 'IndentationError: unexpected indent');
+longTest(
+  'an IndentationError gets no note about the Python version',
+  needsPosixShell,
+  async (t) => {
+    const notes = await gradeWithPython('3.8.20', 'IndentationError: unexpected indent');
 
-  t.equal(notes, 'The submission cannot be loaded: IndentationError: unexpected indent.');
-});
+    t.equal(notes, 'The submission cannot be loaded: IndentationError: unexpected indent.');
+  },
+);
 
 test("a Python exception gets a note if it suggests a missing feature, but not for a student's bug", (t) => {
   // Each of these is about something that was added to Python after 3.8.

@@ -17,6 +17,7 @@ import { solutionText } from '../../cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
+import { needsSymlinks } from '../../../capabilities.ts';
 
 const terms = chapterNamed('02-terms');
 const voting = chapterNamed('03-voting');
@@ -333,14 +334,18 @@ test("an exercise can't import our solution from a copy of the chapter's folder"
   t.match(await tryElectionInClass(copyOfChapter), /voting.ts cannot be imported/);
 });
 
-test("an exercise that is a symbolic link to a classmate's file is refused", async (t) => {
-  const folder = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
-  symlinkSync(join(folder, 'zoe.ts'), join(folder, 'ada/exercise.ts'));
+test(
+  "an exercise that is a symbolic link to a classmate's file is refused",
+  needsSymlinks,
+  async (t) => {
+    const folder = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
+    symlinkSync(join(folder, 'zoe.ts'), join(folder, 'ada/exercise.ts'));
 
-  const message = await errorMessageOf(openSubmissionAtPath(join(folder, 'ada'), votingScope));
+    const message = await errorMessageOf(openSubmissionAtPath(join(folder, 'ada'), votingScope));
 
-  t.match(message, /exercise.ts is a link/);
-});
+    t.match(message, /exercise.ts is a link/);
+  },
+);
 
 // What can't be graded
 

@@ -10,8 +10,7 @@ import {
   findPythonCommand,
   pythonCommandNames,
 } from '../../../../apps/grader/submission/toolchains.ts';
-
-const skip = process.platform === 'win32';
+import { needsPosixShell } from '../../../capabilities.ts';
 
 /** Makes these shell scripts, by name, the only programs on the PATH until the test ends. */
 function installOnly(t, scripts: Record<string, string>) {
@@ -28,23 +27,27 @@ function installOnly(t, scripts: Record<string, string>) {
   });
 }
 
-test('`py` is used if `python` and `python3` only point to the Windows store', { skip }, (t) => {
-  // Windows comes with such placeholders. A real Python answers our probe with its own path.
-  const placeholder = 'echo Python was not found >&2; exit 49';
-  const realPython = `printf '/Program Files/python.exe\\r\\n'`;
-  installOnly(t, { python: placeholder, python3: placeholder, py: realPython });
+test(
+  '`py` is used if `python` and `python3` only point to the Windows store',
+  needsPosixShell,
+  (t) => {
+    // Windows comes with such placeholders. A real Python answers our probe with its own path.
+    const placeholder = 'echo Python was not found >&2; exit 49';
+    const realPython = `printf '/Program Files/python.exe\\r\\n'`;
+    installOnly(t, { python: placeholder, python3: placeholder, py: realPython });
 
-  const command = findPythonCommand(pythonCommandNames('win32'));
+    const command = findPythonCommand(pythonCommandNames('win32'));
 
-  t.equal(command, "'/Program Files/python.exe'", 'the path is quoted for a shell');
-  t.false(isCommandInstalled('python3', 'win32'));
-  t.true(isCommandInstalled('py', 'win32'));
-  t.end();
-});
+    t.equal(command, "'/Program Files/python.exe'", 'the path is quoted for a shell');
+    t.false(isCommandInstalled('python3', 'win32'));
+    t.true(isCommandInstalled('py', 'win32'));
+    t.end();
+  },
+);
 
 test(
   'on Windows, a command is installed if the PATH has it with an ending like .exe',
-  { skip },
+  needsPosixShell,
   (t) => {
     installOnly(t, { 'go.exe': '', 'npx.cmd': '', cargo: '' });
     const commands = [

@@ -21,6 +21,7 @@ import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { needsPosixShell } from '../../../capabilities.ts';
 
 /** Grades a node as if it came from the chapter's solution, and returns all forms of the result. */
 function gradeAndExplain(chapter: string, node: RaftNode) {
@@ -211,26 +212,30 @@ longTest(
   },
 );
 
-test('in a terminal, a long command is broken between words, and a shell reads it as one', (t) => {
-  const path = 'my own raft/graded/runs/capstone/replicate/recovery.trace.jsonl';
-  const { main } = gradeBug('half-elects');
-  // With `echo` in front, running the command shows which words the shell reads.
-  const command = `echo raft-notebook run '${path}' --step 13`;
-  const tests = [{ ...main, debug: undefined, command }];
+test(
+  'in a terminal, a long command is broken between words, and a shell reads it as one',
+  needsPosixShell,
+  (t) => {
+    const path = 'my own raft/graded/runs/capstone/replicate/recovery.trace.jsonl';
+    const { main } = gradeBug('half-elects');
+    // With `echo` in front, running the command shows which words the shell reads.
+    const command = `echo raft-notebook run '${path}' --step 13`;
+    const tests = [{ ...main, debug: undefined, command }];
 
-  const report = formatTextReport({ submission: 'raft.py', tests }, { color: true });
-  // The command goes from its label to the next blank line.
-  const [, printedCommand = ''] = /See this run: ([^]*?)\n\n/.exec(report) ?? [];
-  const echoed = execFileSync('sh', ['-c', printedCommand], { encoding: 'utf8' });
+    const report = formatTextReport({ submission: 'raft.py', tests }, { color: true });
+    // The command goes from its label to the next blank line.
+    const [, printedCommand = ''] = /See this run: ([^]*?)\n\n/.exec(report) ?? [];
+    const echoed = execFileSync('sh', ['-c', printedCommand], { encoding: 'utf8' });
 
-  const rows = `See this run: ${printedCommand}`.split('\n');
-  t.ok(
-    rows.every((row) => row.length <= 80),
-    'each row fits the terminal',
-  );
-  t.equal(echoed, `raft-notebook run ${path} --step 13\n`);
-  t.end();
-});
+    const rows = `See this run: ${printedCommand}`.split('\n');
+    t.ok(
+      rows.every((row) => row.length <= 80),
+      'each row fits the terminal',
+    );
+    t.equal(echoed, `raft-notebook run ${path} --step 13\n`);
+    t.end();
+  },
+);
 
 test('a message that is too long to quote keeps its numbers, and its list becomes a count', (t) => {
   const data = ['x', 'y'].map((key) => ({ key, value: key.repeat(40) }));
