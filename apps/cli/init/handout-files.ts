@@ -29,6 +29,7 @@ import type { AssignmentPage } from './assignment-page.ts';
 import { readAssignmentPage } from './assignment-page.ts';
 import { vendorFolder } from './package-source.ts';
 import type { ProjectFiles } from './project-files.ts';
+import { studentGuideNote } from './project-files.ts';
 
 export interface Handout {
   readonly files: ProjectFiles;
@@ -90,6 +91,8 @@ function formatReadme(chapter: Chapter): string {
 This exercise is a variant of Raft that builds on chapter ${baseNumber} of the Raft notebook.
 ${pageLine}Open \`${exerciseFile(chapter)}\`, and replace each \`todo\` with your code. The end of that file lists what a rule can use.
 Your rules run among those of chapter ${baseNumber}, which \`node_modules/raft-notebook/traces/${base.name}/protocol.md\` lists in order.
+
+${studentGuideNote}
 
 | command | what it does |
 |---|---|
