@@ -2,16 +2,9 @@
 // web server. Given the recording of a `stress` run, it also serves an excerpt of that run, which
 // the user can step through at recording.html.
 
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempDisposableSync,
-  readdirSync,
-  statSync,
-} from 'node:fs';
+import { existsSync, mkdtempDisposableSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { BuildOptions } from 'esbuild';
 import { context, stop } from 'esbuild';
 import { buildLessonSitePath } from '../stress/report/lessons.ts';
@@ -33,6 +26,7 @@ import {
   isAlreadyServed,
   writeIdentity,
 } from './notebook-port.ts';
+import { writeSite } from './notebook-site.ts';
 
 interface Flags {
   readonly port?: number;
@@ -165,33 +159,9 @@ async function prepareSiteFolder(): Promise<string> {
   process.once('exit', remove);
   process.once('SIGINT', quit).once('SIGTERM', quit);
 
-  const isCheckout = existsSync(join(packageRoot, 'apps/website/html/site.ts'));
-  if (isCheckout) {
-    // The lessons may have been edited, so the website is built anew.
-    console.log('Building the notebook. This takes a few seconds.');
-    const { buildSite } = await import('../website/html/site.ts');
-    await buildSite(folder);
-  } else {
-    // An installed package has the built website, except for the pictures in traces/.
-    const hasExtension = /\./;
-    copyFiles(join(packageRoot, 'dist/site'), folder, hasExtension);
-    copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
-  }
-
+  await writeSite(packageRoot, folder);
   writeIdentity(folder);
   return folder;
-}
-
-/**
- * Copies the files whose names match; the pattern must not match a folder. Unlike `cpSync`, this
- * makes folders that can be deleted again, even if the package is read-only.
- */
-function copyFiles(from: string, to: string, namePattern: RegExp): void {
-  for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
-    if (!namePattern.test(basename(file))) continue;
-    mkdirSync(dirname(join(to, file)), { recursive: true });
-    copyFileSync(join(from, file), join(to, file));
-  }
 }
 
 /** Serves a built website on this computer. With port 0, the system chooses a free port. */

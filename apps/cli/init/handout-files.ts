@@ -25,9 +25,9 @@ import { readPublicDefinition } from '../../generate/exercises/own-chapter/defin
 import { ownInfoOf } from '../../generate/exercises/own-chapter/solution.ts';
 import { blameChapter } from '../../own-chapter/mistakes.ts';
 import { buildSafetyRunList } from '../../own-chapter/safety-run-list.ts';
+import { vendorFolder } from '../common/manifest.ts';
 import type { AssignmentPage } from './assignment-page.ts';
 import { readAssignmentPage } from './assignment-page.ts';
-import { vendorFolder } from './package-source.ts';
 import type { ProjectFiles } from './project-files.ts';
 import { studentGuideNote } from './project-files.ts';
 

@@ -14,6 +14,7 @@ import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { assertChapterIsSound } from '../../grader/self-check/self-check.ts';
 import { loadOwnChapter } from '../../own-chapter/load.ts';
+import { vendorFolder } from '../common/manifest.ts';
 import type { Handout } from './handout-files.ts';
 import { buildHandout } from './handout-files.ts';
 import {
@@ -21,7 +22,6 @@ import {
   findExternalPackagePath,
   pnpmSettingsFiles,
   preparePackageSource,
-  vendorFolder,
 } from './package-source.ts';
 import { buildSupportFiles, writeMissingFiles } from './project-files.ts';
 import { exampleFolder, listRulesOfExample } from './public-example.ts';

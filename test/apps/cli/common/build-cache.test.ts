@@ -1,5 +1,5 @@
-// `init` reuses a checkout's latest tarball. These tests use a tiny stand-in for a checkout. Most of
-// them also replace `npm pack`, with a function that writes "build 1", "build 2", and so on.
+// `init` and `notebook` reuse a checkout's latest build. These tests use a tiny stand-in for a
+// checkout, and most replace the build with a function that returns "build 1", "build 2", and so on.
 
 import {
   appendFileSync,
@@ -16,8 +16,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import test from 'tape';
-import { computeCheckoutFingerprint } from '../../../../apps/cli/init/checkout-fingerprint.ts';
-import { reuseOrPack, tarballCacheFolder } from '../../../../apps/cli/init/tarball-cache.ts';
+import { BuildCache, buildCacheFolder } from '../../../../apps/cli/common/build-cache.ts';
 import { longTest } from '../../../tiers.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { runCliIn } from '../command.ts';
@@ -42,20 +41,17 @@ function createCheckout(t) {
   let buildCount = 0;
   /** Returns the text of the tarball that a new project gets. */
   function init(duringBuild = () => {}) {
-    const tarball = join(createEmptyFolder(t), 'package.tgz');
-    reuseOrPack({
-      checkout: folder,
-      tarball,
-      computeFingerprint: () => computeCheckoutFingerprint(folder, []),
-      pack() {
-        writeFileSync(tarball, `build ${++buildCount}`);
-        duringBuild();
-      },
-    });
-    return readFileSync(tarball, 'utf8');
+    const buildCache = new BuildCache(folder, 'tarball');
+    const cached = buildCache.read();
+    if (cached) return String(cached);
+
+    const built = `build ${++buildCount}`;
+    duringBuild();
+    buildCache.keep(Buffer.from(built));
+    return built;
   }
 
-  const cache = pathOf(tarballCacheFolder);
+  const cache = pathOf(`${buildCacheFolder}/tarball`);
   const listCached = () => readdirSync(cache).map((name) => join(cache, name));
   return { folder, cache, pathOf, write, init, listCached };
 }
@@ -136,18 +132,6 @@ test('a tarball is not kept if the checkout was edited during its build', (t) =>
   write(websiteSource, 'old');
 
   t.equal(init(), 'build 2');
-  t.end();
-});
-
-test('a failed build leaves nothing in the cache', (t) => {
-  const { init, cache } = createCheckout(t);
-  const fail = () => {
-    throw new Error('npm failed');
-  };
-
-  t.throws(() => init(fail), /npm failed/);
-
-  t.notOk(existsSync(cache));
   t.end();
 });
 
