@@ -87,6 +87,14 @@ test('a question in other words finds the same answer first', (t) => {
       'fsync returns an error',
       'leader disk full',
     ],
+    'Can a log index serve as a unique ID or a version number?': [
+      'use the log index as a unique id',
+      'is the index a version number',
+    ],
+    'May a follower ignore a vote request from its own leader?': [
+      'follower ignores vote request from current leader',
+    ],
+    'Do clients have to wait while a node takes a snapshot?': ['do clients wait during a snapshot'],
     'How does matchIndex differ from commitIndex?': [
       'matchIndex vs commitIndex',
       'what is the difference between commit index and match index',
