@@ -2,6 +2,7 @@
 // versions, it alternates between this checkout and another, so that a noisy machine affects both
 // alike. A command that fails stops the benchmark, because its time would mean nothing.
 
+import { existsSync } from 'node:fs';
 import { availableParallelism, cpus } from 'node:os';
 import { join } from 'node:path';
 import { isCommandInstalled } from '../../apps/grader/submission/toolchains.ts';
@@ -76,7 +77,7 @@ async function measureRound(row: CommandRow, checkout: Checkout): Promise<Round>
   await row.prepare?.(folder, checkout);
 
   async function measure(input: CommandInput): Promise<Cost> {
-    const args = buildNodeArgs(input, checkout);
+    const args = buildNodeArgs(input, checkout, folder);
     if (row.findRequest) return measureServer(args, folder, row.findRequest);
 
     const cost = await measureProcess(args, folder, input.exitCode ?? 0);
@@ -96,9 +97,11 @@ async function measureRound(row: CommandRow, checkout: Checkout): Promise<Round>
 export const listArgs = ({ args }: CommandInput): readonly string[] =>
   typeof args === 'string' ? args.split(' ') : args;
 
-function buildNodeArgs(input: CommandInput, { path, bin }: Checkout): string[] {
+function buildNodeArgs(input: CommandInput, { path, bin }: Checkout, folder: string): string[] {
   const args = listArgs(input);
-  if (args[0] !== 'tsx') return [bin, ...args];
+  // Like npx, this prefers the copy that is installed in the folder.
+  const installedBin = join(folder, 'node_modules/raft-notebook/bin/raft-notebook.js');
+  if (args[0] !== 'tsx') return [existsSync(installedBin) ? installedBin : bin, ...args];
 
   const [, script = '', ...flags] = args;
   return [join(path, 'node_modules/tsx/dist/cli.mjs'), join(path, script), ...flags];
