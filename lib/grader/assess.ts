@@ -7,6 +7,7 @@
 
 import type { Assignment } from '../chapter/assignment.ts';
 import type { RaftNode } from '../node/contract.ts';
+import type { Schedule } from '../search/shorten.ts';
 import { diagnoseContractBreach } from './diagnose/contract-breach.ts';
 import type { Diagnosis } from './diagnose/diagnose.ts';
 import { diagnoseWorstFailure } from './diagnose/diagnose.ts';
@@ -40,6 +41,8 @@ interface ExplainOptions extends CourseFindings {
   readonly traced?: ResultContext['traced'];
   /** Saves the counterexample where the student can open it. */
   readonly show?: (diagnosis: Diagnosis) => ResultContext['shown'];
+  /** The counterexample for an earlier version of the node, which may spare the shrinking. */
+  readonly shrunkBefore?: Schedule;
 }
 
 export interface DiagnosedResults {
@@ -101,19 +104,24 @@ export function assessNode(
     return addAttackResults(rubricResults, judged);
   }
 
-  function diagnose(traced: RaftNode | undefined): Diagnosis | undefined {
+  function diagnose(traced: RaftNode | undefined, shrunkBefore?: Schedule): Diagnosis | undefined {
     if (hasTimedOut) return undefined;
     if (verdict.contract !== undefined) return diagnoseContractBreach(assignment, node, verdict);
 
     // A node that loops has often used up its limits by now, but its traced copy has fresh ones.
     const hasHitLimit = findWorstFailure(verdict)?.kind === 'limit';
     const nodeToDiagnose = hasHitLimit && traced instanceof JsonNode ? traced : node;
-    return diagnoseWorstFailure(assignment, nodeToDiagnose, verdict);
+    return diagnoseWorstFailure(assignment, nodeToDiagnose, verdict, undefined, shrunkBefore);
   }
 
-  function explain({ traced: tracedCopy, show, ...course }: ExplainOptions = {}): DiagnosedResults {
+  function explain({
+    traced: tracedCopy,
+    show,
+    shrunkBefore,
+    ...course
+  }: ExplainOptions = {}): DiagnosedResults {
     const traced = isTooSlowToTrace(node) ? undefined : tracedCopy;
-    const diagnosis = diagnose(traced);
+    const diagnosis = diagnose(traced, shrunkBefore);
     const shown = diagnosis && show?.(diagnosis);
     return { diagnosis, results: buildResults({ diagnosis, traced, shown }, course) };
   }

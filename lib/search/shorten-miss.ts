@@ -31,11 +31,15 @@ interface ShorteningSetup {
   readonly isSpent?: () => boolean;
 }
 
-/** Finds fewer acts after which the node still misses the goal. Undefined if none are found. */
+/**
+ * Finds fewer acts after which the node still misses the goal. Undefined if none are found. If the
+ * node misses it after the acts in `guess`, those are taken without a search.
+ */
 export function shortenMissedRun(
   { start, node, correct, isSpent = () => false }: ShorteningSetup,
   acts: readonly Act[],
   expectation: Expectation,
+  guess?: readonly Act[],
 ): MissedRun | undefined {
   // `check` waits for the goal, and throws if it is missed. `symptom` names that kind of failure.
   const { symptom, after: actsBeforeWait, check } = expectation;
@@ -76,6 +80,8 @@ export function shortenMissedRun(
     best = { acts: run.acts, after: leadUp.length, missed };
     return true;
   };
+
+  if (guess && tryActs(guess)) return best;
 
   // Try the boldest cuts first: no acts at all, and then only the faults.
   if (!tryActs([])) tryActs(kept.filter(isFault));

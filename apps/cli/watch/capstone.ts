@@ -3,6 +3,7 @@
 // its safety test passes, which lets `watch` go on, and "flawless" if all of our tests pass.
 // `nextOf` gives the stage to work on: the first that is not reached, or else the first that is not
 // flawless. The "answer" to a save (answer.ts) shows the progress, and the failure in that stage.
+// Until that is known, a preliminary answer shows the last failure, if its run still fails.
 
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
@@ -10,7 +11,8 @@ import { dirname, resolve } from 'node:path';
 import { milestoneHints } from '../../../chapters/capstone/teaching/hints.ts';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
-import type { Report } from '../../../lib/grader/report/report.ts';
+import type { KnownFailure } from '../../../lib/grader/diagnose/known-failure.ts';
+import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import {
   formatScore,
   findMainFailure,
@@ -23,6 +25,7 @@ import { applyStyle } from '../../../lib/terminal/text.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { gradeCapstoneStages } from '../../grader/capstone.ts';
 import { formatNodeArguments } from '../../grader/debug/node-arguments.ts';
+import type { GradingOptions } from '../../grader/grade.ts';
 import { findBegunCapstoneFile } from '../../grader/submission/begun-capstone.ts';
 import type { OpenNodeOptions } from '../../grader/submission/open-node.ts';
 import type { Workers } from '../../grader/jobs/workers.ts';
@@ -58,6 +61,7 @@ import {
   withTypeNotes,
 } from './answer.ts';
 import { createCourseReloader } from './inputs.ts';
+import { LastFailures } from './last-failures.ts';
 import { attachProgramSources } from './source.ts';
 
 export async function createCapstoneWatchTarget(
@@ -83,26 +87,63 @@ export async function createCapstoneWatchTarget(
     return folder === path ? (findBegunCapstoneFile(folder) ?? folder) : path;
   }
 
-  async function grade(listener: WatchListener): Promise<CheckedSave> {
+  // `watch` has already run the node as its user's own work, wherever it is.
+  const describeOwnNode = (): OwnNode => ({ path: locateNode(), ...flags, project: folder });
+
+  async function grade(
+    chosenStages: readonly Assignment[],
+    moreOptions: Partial<GradingOptions> & Pick<WatchListener, 'onMilestone'>,
+  ): Promise<Report> {
     const grading = await buildLocalCapstoneGrading(stages, workers, await loadCurrentCourse());
     const program = { path, ...flags, offersDebugger: true };
-    return gradeWithDiagnostics(listener, async (observers) => {
-      const runs = { ...grading.runs, nodeArguments: formatNodeArguments(locateNode(), flags) };
-      const options = { ...grading, runs, seed, skipTypes: false, ...observers };
-      const onReached = ({ title }: Assignment) => observers.onMilestone?.(title);
-      const report = await gradeCapstoneStages(program, stages, options, onReached);
-      return attachProgramSources(report, folder);
-    });
+    const runs = { ...grading.runs, nodeArguments: formatNodeArguments(locateNode(), flags) };
+    const options = { ...grading, runs, seed, skipTypes: false, ...moreOptions };
+    const onReached = ({ title }: Assignment) => moreOptions.onMilestone?.(title);
+    const report = await gradeCapstoneStages(program, chosenStages, options, onReached);
+    return attachProgramSources(report, folder);
+  }
+
+  const lastFailures = new LastFailures(stages);
+
+  /** Shows the last failure if its run still fails in the same way, and says whether it did. */
+  async function showLastFailure({ signal, onEarlyAnswer }: WatchListener): Promise<boolean> {
+    if (!onEarlyAnswer) return false;
+
+    for (const [stage, retries] of lastFailures.list()) {
+      const report = await grade([stage], { retries, skipTypes: true, signal });
+      const test = listStageTests(stage, report).find(({ isMain }) => isMain);
+      if (!test) continue;
+
+      onEarlyAnswer(buildPreliminaryAnswer(stage, test, describeOwnNode()));
+      return true;
+    }
+    return false;
+  }
+
+  async function gradeAllStages(listener: WatchListener): Promise<CheckedSave> {
+    const failures = new Map<Assignment, KnownFailure>();
+    const onKnownFailure = (stage: Assignment, failure: KnownFailure) => {
+      failures.set(stage, failure);
+    };
+    const checked = await gradeWithDiagnostics(listener, (observers) =>
+      grade(stages, { ...observers, onKnownFailure }),
+    );
+    if (!listener.signal?.aborted) lastFailures.update(checked.report, failures);
+    return checked;
   }
 
   // The most stages that any save has passed. It is undefined until the first check has ended.
   let bestCount: number | undefined;
 
   async function check(listener: WatchListener): Promise<WatchAnswer> {
-    const checked = await grade(listener);
-    // `watch` has already run the node as its user's own work, wherever it is.
-    const ownNode = { path: locateNode(), ...flags, project: folder };
-    const answer = buildCapstoneAnswer(stages, checked, ownNode);
+    // A failure that the student may be reading gives way only to a type error, or to the answer.
+    const showsFailure = await showLastFailure(listener);
+    const { signal, onTypeErrors } = listener;
+    const checked = await gradeAllStages(
+      showsFailure ? { signal, ...(onTypeErrors && { onTypeErrors }) } : listener,
+    );
+
+    const answer = buildCapstoneAnswer(stages, checked, describeOwnNode());
     if (listener.signal?.aborted) return answer;
     if (isInProjectCapstone(path)) rememberMilestone(stages, checked.report);
 
@@ -159,6 +200,16 @@ function announcePassedStage(
 
 type OwnNode = Omit<OpenNodeOptions, 'assignment'>;
 
+/** One run can't tell the progress or the points, so this answer has neither. */
+const buildPreliminaryAnswer = (
+  stage: Assignment,
+  test: TestResult,
+  ownNode: OwnNode,
+): WatchAnswer => ({
+  ...explainStageFailure(stage, test, ownNode),
+  progress: `${applyStyle('strong', 'Preliminary')}: ${stage.title} still fails as before`,
+});
+
 function buildCapstoneAnswer(
   stages: readonly Assignment[],
   checked: CheckedSave,
@@ -206,10 +257,7 @@ function explainStage(
     return withPrintedSample({ kind: 'solved', problem }, report);
   }
 
-  const failure = withMilestoneHints(
-    buildFailureAnswer(test, { ownNode: { ...ownNode, assignment: next } }),
-    next,
-  );
+  const failure = explainStageFailure(next, test, ownNode);
   // `isMain` marks the failure that the grader wants the student to look at first.
   const hasFailingRunOrLine = test.isMain || test.line !== undefined;
   if (hasFailingRunOrLine) return failure;
@@ -219,6 +267,11 @@ function explainStage(
     ...failure,
     problem: { ...buildTestProblem(test), background: describeStageTask(next) },
   };
+}
+
+function explainStageFailure(stage: Assignment, test: TestResult, ownNode: OwnNode) {
+  const failure = buildFailureAnswer(test, { ownNode: { ...ownNode, assignment: stage } });
+  return withMilestoneHints(failure, stage);
 }
 
 /** Adds the hints of the `hint` command after the failure's own. An extension has none. */

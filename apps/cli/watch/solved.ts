@@ -1,5 +1,5 @@
-// What `watch` says about a solved exercise: which attacks (scripted runs against one rule each)
-// the node has survived, what the student can try with the node, and which chapter is next.
+// What `watch` says about a solved exercise: which attacks the node has survived, what the student
+// can try with the node, and which chapter is next.
 
 import { resolve } from 'node:path';
 import {

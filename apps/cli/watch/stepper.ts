@@ -82,9 +82,8 @@ export async function openTraceInStepper(
 }
 
 /**
- * An attack is a scripted run that mixes the student's rules with ours, as its `lineup` says. A
- * move after an attack has to go on with that mix, because the student's whole node would take
- * other steps.
+ * An attack mixes the student's rules with ours, as its `lineup` says. A move after an attack has
+ * to go on with that mix, because the student's whole node would take other steps.
  */
 export function withAttackLineup(
   view: ExerciseView,

@@ -98,7 +98,7 @@ const hasFailure = (result: JobResult): boolean =>
 
 /**
  * Returns undefined if the job can't be cached: an external program may read any file, and the key
- * does not cover a course's suite.
+ * covers neither a course's suite nor a failure to retry.
  */
 function computeCacheKey({
   kind,
@@ -107,8 +107,9 @@ function computeCacheKey({
   submitted,
   waived,
   suite,
+  retries,
 }: GradingJob): string | undefined {
-  if (submitted.kind === 'program' || suite !== undefined) return undefined;
+  if (submitted.kind === 'program' || suite !== undefined || retries) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
   // `allowed` lists the files and folders of our package that the exercise may import. In a
   // checkout, a student can edit those, too, so the key has their modification times.

@@ -20,7 +20,7 @@ import { requireSubmissionFile, linkSubmittedSource } from '../../../lib/student
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
 import type { InterimMessage, GradingJob, JobResult } from './job.ts';
-import type { JudgingContext } from './judge-node.ts';
+import type { JudgingContext, Outcome } from './judge-node.ts';
 import { judgeInFull, judgeMutant, runSmokeTest, playAttacks } from './judge-node.ts';
 import { BuildError, loadSubmittedNode } from '../submission/load.ts';
 import { describeOtherChapter } from '../submission/wrong-chapter.ts';
@@ -177,26 +177,33 @@ function gradeRuns(assignment: Assignment, job: GradingJob, notify: Notify): Pro
     : gradeScript(base, submitted, notify);
 }
 
+/**
+ * The full grading waits for a retry, so a program that hangs there is given up on sooner. That
+ * costs only the early feedback.
+ */
+const processLimitsInRetry = { secondsPerAnswer: 3 };
+
 async function gradeProcess(
   base: BaseContext,
   program: ExternalProgram,
   notify: Notify,
 ): Promise<JobResult> {
-  const node = await loadSubmittedNode(program);
+  const node = await loadSubmittedNode(program, base.job.retries && processLimitsInRetry);
   try {
     const runner = createProcessRunner(node, program, base.job.copyForHidden);
-    const { results, passed } = await runPhases({ ...base, runner }, notify);
+    const { results, passed, knownFailure } = await runPhases({ ...base, runner }, notify);
     // A program may catch the error of a write, and then give a wrong answer.
     if (results.some(({ status }) => status === 'failed')) throwIfDiskIsFull(program);
 
     const crash = node instanceof ProcessNode ? node.crash : undefined;
-    if (!crash) return { results, passed };
+    if (!crash) return { results, passed, knownFailure };
 
     const note =
       crash.during === 'start' ? { doubt: describeLoadFailure(base.job, crash.says) } : {};
     const annotated = results.map((result) => ({ ...result, ...note }));
     return {
       results: withReviewNote(annotated, describeOutdatedToolchain(program.version, crash)),
+      knownFailure,
     };
   } finally {
     node.stop();
@@ -219,8 +226,12 @@ async function gradeScript(
   return runPhases({ ...base, source, runner }, notify);
 }
 
-async function runPhases(context: JudgingContext, notify: Notify) {
+async function runPhases(context: JudgingContext, notify: Notify): Promise<Outcome> {
   const { job, runner, source } = context;
+  if (job.retries) {
+    const { retryKnownFailure } = await import('./retry-failure.ts');
+    return { results: await retryKnownFailure(context, job.retries), passed: [] };
+  }
 
   // First come the attacks.
   const attacked = await playAttacks(context);

@@ -13,7 +13,10 @@ import { runCommandSync } from '../../../lib/grader/child-process/command.ts';
 import type { SourceLocation } from '../../../lib/student-code/errors.ts';
 import { ContractError, LimitError, ProgramError } from '../../../lib/student-code/errors.ts';
 import type { JsonNode } from '../../../lib/student-code/json-node.ts';
-import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
+import type {
+  defaultProcessLimits,
+  ExternalProgram,
+} from '../../../lib/grader/child-process/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import { describeLimitHit } from '../../../lib/grader/child-process/process.ts';
 import { bundleSubmission } from '../../../lib/grader/sandbox/bundle.ts';
@@ -37,10 +40,11 @@ export class BuildError extends ProgramError {
 /** Throws ProgramError or LimitError if it cannot be loaded. */
 export async function loadSubmittedNode(
   submitted: SubmittedProgram | ExternalProgram,
+  processLimits?: Partial<typeof defaultProcessLimits>,
 ): Promise<JsonNode> {
   if (submitted.kind === 'program') {
     compileProgram(submitted);
-    return new ProcessNode(submitted);
+    return new ProcessNode(submitted, processLimits);
   }
   return Sandbox.load(await bundleSubmission(submitted));
 }

@@ -19,6 +19,7 @@ import type { ByRule } from '../../rules/by-rule.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Step } from '../../cluster/step.ts';
 import { listGaps } from '../../exercise/gaps.ts';
+import type { Schedule } from '../../search/shorten.ts';
 import { countActsUntilRepeat } from '../../search/shorten-miss.ts';
 import { getSubmittedRules } from '../../student-code/json-node.ts';
 import {
@@ -62,13 +63,14 @@ const stepsToImprove = 1500;
 
 /**
  * Diagnoses the verdict's worst failure, if any. If the step budget runs out, the run is shrunk
- * less, or no rules are swapped.
+ * less, or no rules are swapped. `shrinkFailure` explains `shrunkBefore`.
  */
 export function diagnoseWorstFailure(
   assignment: Assignment,
   node: RaftNode,
   verdict: Verdict,
   getRules: () => ByRule | undefined = () => getSubmittedRules(node),
+  shrunkBefore?: Schedule,
 ): Diagnosis | undefined {
   const original = findWorstFailure(verdict);
   if (!original) return undefined;
@@ -81,7 +83,7 @@ export function diagnoseWorstFailure(
   const maxSteps = maxStepsToDiagnose(assignment);
   try {
     budget.grant(budgetShares.shrinking * maxSteps);
-    shortest = shrinkFailure(assignment, meteredNode, original, budget);
+    shortest = shrinkFailure(assignment, meteredNode, original, budget, shrunkBefore);
     const runs = { original, shortest };
     const swap = swapRules(budget, assignment, meteredNode, getRules, runs, verdict);
 

@@ -8,6 +8,7 @@
 import type { Assignment } from '../../chapter/assignment.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import type { RaftNode } from '../../node/contract.ts';
+import type { Schedule } from '../../search/shorten.ts';
 import { runActs, shortenViolatingRun } from '../../search/shorten.ts';
 import { shortenMissedRun } from '../../search/shorten-miss.ts';
 import {
@@ -23,13 +24,15 @@ import type { StepBudget } from './step-budget.ts';
 
 /**
  * Shrinks as far as the budget allows, which may be not at all. `node` must already charge its
- * steps to that budget.
+ * steps to that budget. `shrunkBefore` is what the same run was shrunk to for an earlier version of
+ * the node. If that still fails, it is taken without a search.
  */
 export function shrinkFailure(
   assignment: Assignment,
   node: RaftNode,
   failure: Failure,
   budget: StepBudget,
+  shrunkBefore?: Schedule,
 ): Failure {
   // Replaying an endless loop is slow, and after a few such replays the sandbox stops answering.
   if (failure.kind === 'limit') return failure;
@@ -39,8 +42,8 @@ export function shrinkFailure(
   const reference = budget.meterReferenceNode(assignment.node);
   try {
     return failure.kind === 'miss'
-      ? shrinkMiss(failure, node, reference, budget)
-      : shrinkViolation(failure, node, reference, budget);
+      ? shrinkMiss(failure, node, reference, budget, shrunkBefore)
+      : shrinkViolation(failure, node, reference, budget, shrunkBefore);
   } catch (error) {
     // A spent budget makes the nodes throw, which just ends the shrinking.
     if (budget.isSpent()) return failure;
@@ -48,7 +51,13 @@ export function shrinkFailure(
   }
 }
 
-function shrinkMiss(failure: MissedGoal, node: RaftNode, reference: RaftNode, budget: StepBudget) {
+function shrinkMiss(
+  failure: MissedGoal,
+  node: RaftNode,
+  reference: RaftNode,
+  budget: StepBudget,
+  shrunkBefore: Schedule | undefined,
+) {
   // The expectation is what the test starts to wait for after the first `expectation.after` acts.
   const { acts, expectation } = failure;
   if (!expectation) return failure;
@@ -59,7 +68,7 @@ function shrinkMiss(failure: MissedGoal, node: RaftNode, reference: RaftNode, bu
 
   const start = createRunStarter(failure);
   const setting = { start, node, correct: reference, isSpent: budget.isSpent };
-  const shorter = shortenMissedRun(setting, acts, expectation);
+  const shorter = shortenMissedRun(setting, acts, expectation, shrunkBefore?.acts);
   if (!shorter) return failure;
 
   return {
@@ -75,7 +84,17 @@ function shrinkViolation(
   node: RaftNode,
   reference: RaftNode,
   { isSpent }: StepBudget,
+  shrunkBefore: Schedule | undefined,
 ) {
+  if (shrunkBefore) {
+    const { nodes } = shrunkBefore;
+    const setting = { ...buildReplaySetting(failure, node), nodes };
+    const { acts, violation } = runActs(setting, shrunkBefore.acts);
+    if (violation?.property === failure.violation.property) {
+      return { ...failure, nodes, acts, violation };
+    }
+  }
+
   // We can shrink only what a replay reproduces. That may fail: grading plays on after a node
   // throws, but a replay ends there, and so misses any later violation.
   if (!failsAfterSameActs(node, failure)) return failure;

@@ -1,6 +1,6 @@
 // `watch --once` prints the list of tests, and then a single problem: an error, a lost attack, a
 // failing test, the next rule to write, or that the exercise is solved. These tests check which,
-// and how it is shown. An "attack" is a short scripted run that exposes a mistake in one rule.
+// and how it is shown.
 
 import test from 'tape';
 import { readPackageFile } from '../../../../lib/files/root.ts';

@@ -1,6 +1,6 @@
 // Tests what `watch` shows (its "answer") while a check runs, how an answer fits on a screen, and
-// what the hints hold back. The "smoke test" is a few quick runs before the full tests. An "attack"
-// is a scripted run against one rule. In a "bug hunt", the student looks for a planted bug.
+// what the hints hold back. The "smoke test" is a few quick runs before the full tests. In a "bug
+// hunt", the student looks for a planted bug.
 
 import test from 'tape';
 import { buildPlainProblem } from '../../../../apps/cli/watch/answer.ts';

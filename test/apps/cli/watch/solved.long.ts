@@ -1,6 +1,5 @@
-// For a solved exercise, `watch` lists the attacks (scripted runs against one rule) that the node
-// has survived, and suggests commands to try. All of that must fit on the screen, and each command
-// must work.
+// For a solved exercise, `watch` lists the attacks that the node has survived, and suggests
+// commands to try. All of that must fit on the screen, and each command must work.
 
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
-// An "attack" is a scripted run that exposes a mistake in one rule. Its "lineup" says how much of
-// the student's code it uses, and on which nodes. `watch` opens a lost attack in the stepper, our
-// viewer for runs, where the student can continue it with a move such as crashing a node.
+// `watch` opens a lost attack in the stepper, our viewer for runs, where the student can continue
+// it with a move such as crashing a node. An attack's "lineup" says how much of the student's code
+// it uses, and on which nodes.
 
 import test from 'tape';
 import { withAttackLineup } from '../../../../apps/cli/watch/stepper.ts';
