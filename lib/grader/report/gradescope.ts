@@ -74,11 +74,12 @@ function describeGrading(report: Report): string {
 }
 
 /**
- * Gradescope counts a `hidden` test in the total that students see, which would give its result
- * away. So a hidden test that is worth points is written twice:
- * - For students, a redacted copy carries the points. Its visibility is `after_published`, for
- *   which Gradescope conceals the total until the grades are published.
- * - For the instructor, a `hidden` copy has the name and the details, but no points.
+ * Gradescope never shows students a `hidden` test, and may withhold their total, too. They would
+ * then never learn their points for it. So a hidden test that is worth points is written twice:
+ * - For students, a redacted copy carries the points. Its visibility is `after_published`, so until
+ *   the grades are published, Gradescope conceals both it and the total.
+ * - For the instructor, a `hidden` copy has the name and the details. It has no points, because
+ *   Gradescope counts hidden tests like any other.
  */
 const hasHiddenPoints = ({ visibility, maxPoints }: TestResult) =>
   visibility === 'hidden' && maxPoints > 0;
