@@ -121,7 +121,7 @@ const errorsByExecutable = new Map<string, string | undefined>();
 /** Returns sentences that say why this computer has no sandbox, and what to do about it. */
 export function findSandboxProblem(): string | undefined {
   if (process.platform !== 'linux') {
-    return 'The sandbox needs bubblewrap, which runs only on Linux. Grade on Linux, or in a virtual machine with Linux.';
+    return 'The sandbox needs bubblewrap, which runs only on Linux. Grade on Linux, or in a virtual machine with Linux. On Windows, WSL 2 is reported to work, but we have not tried it.';
   }
   const bwrap = findExecutable('bwrap');
   if (bwrap === undefined) {
@@ -132,7 +132,7 @@ export function findSandboxProblem(): string | undefined {
     tryInSandbox('true', findToolchain([], []), { hiddenPaths: [] }),
   );
   if (error === undefined) return undefined;
-  return `The sandbox needs bubblewrap, which this system or container does not let run (${error}). Allow it to create user namespaces, or grade on another computer.`;
+  return `The sandbox needs bubblewrap, which this system or container does not let run (${error}). Allow it to create user namespaces, or grade on another computer. On Ubuntu 24.04, the AppArmor profile \`bwrap-userns-restrict\` is reported to allow that, but we have not tried it. For the steps, see "Without a sandbox" in docs/course-reference.md.`;
 }
 
 /** Whether a shell in the sandbox knows a command by this name. */
