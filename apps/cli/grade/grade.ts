@@ -94,7 +94,7 @@ const declareGradeCommand = (
     .option('--runs <folder>', 'write failing runs to <folder> instead of next to the result')
     .option(
       '--all',
-      'grade a whole class; if a student is in several downloads, the last one is graded',
+      'grade a whole class; for each chapter, the latest upload of a student that passes any test counts',
     )
     .option(
       '--continue',
