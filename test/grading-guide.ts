@@ -9,6 +9,10 @@ export const forgetfulVoterSource = readPackageFile('chapters/03-voting/voting.t
   '',
 );
 
+/** The page's first block of commands, which writes that source to ada.ts. */
+export const [, firstCommands = ''] =
+  /^```sh\n(.*?)^```/ms.exec(readPackageFile('docs/grading.md')) ?? [];
+
 /**
  * The page's code block that begins with `TAP version`. `npm run generate` writes it, and every way
  * to run the suite must print it.

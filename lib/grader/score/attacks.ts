@@ -4,7 +4,7 @@
 //
 // A rule that survives alone always passes. The whole node's word counts only if the node passes
 // `safety`, because in an unsafe node, one mistake can hide another. The same goes for an attack
-// that was not played. docs/grading.md explains this for teachers.
+// that was not played. docs/scoring.md explains this for teachers.
 
 import type { AttackOutcome } from '../judge/attacks.ts';
 

@@ -3,7 +3,7 @@
 // electing a leader. `paper` asks that the node neither throws nor contradicts the Raft paper or
 // the dissertation, and `safety` that no run shows it to be unsafe. Both also require some
 // progress. A chapter also has a test for each of its attacks, which attacks.ts decides. Every test
-// earns all its points or none. docs/grading.md explains the same for teachers.
+// earns all its points or none. docs/scoring.md explains the same for teachers.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Attack } from '../../chapter/attack.ts';

@@ -1,4 +1,4 @@
-// Checks the claim in docs/grader.md that fixing a bug in chapter 3 raises the points. The bugs are
+// Checks the claim in docs/scoring.md that fixing a bug in chapter 3 raises the points. The bugs are
 // those of the simulated student in students/03-voting.ts, and a repair is the fix of one of them.
 
 import test from 'tape';

@@ -109,7 +109,7 @@ longTest(
 );
 
 test('the example suite in docs/course-reference.md also passes in later chapters', async (t) => {
-  // The page's first block of TypeScript is a suite of three tests for chapter 4.
+  // The page's first block of TypeScript is a suite of two tests for chapter 4.
   const [, example] = /```ts\n(.*?)```/s.exec(readPackageFile('docs/course-reference.md'));
 
   for (const name of ['04-replication', '08-persistence', '13-database']) {
@@ -118,7 +118,7 @@ test('the example suite in docs/course-reference.md also passes in later chapter
     const results = await runSuiteSource(source, chapterNamed(name));
 
     const verdicts = results.map(({ verdict }) => verdict);
-    t.deepEqual(verdicts, ['passed', 'passed', 'passed'], name);
+    t.deepEqual(verdicts, ['passed', 'passed'], name);
   }
 });
 

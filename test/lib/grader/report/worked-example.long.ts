@@ -1,5 +1,5 @@
-// "How points are computed" in docs/grading.md explains one grade by hand. These tests check its
-// figures against a real grading, and that a worse mistake costs more than a slip.
+// "An example" in docs/scoring.md explains one grade by hand. These tests check its figures
+// against a real grading, and that a worse mistake costs more than a slip.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -20,7 +20,7 @@ async function gradeSource(source: string): Promise<string> {
 const listScores = (text: string) => text.match(/[\d.]+ of \d+ points/g);
 
 test("the guide states Ada's total, and the total of each heading, as `grade` prints them", async (t) => {
-  const [section] = /## How points are computed.*?\n## /s.exec(readPackageFile('docs/grading.md'));
+  const [section] = /### An example.*?\n## /s.exec(readPackageFile('docs/scoring.md'));
 
   const output = await gradeSource(forgetfulVoterSource);
 

@@ -1,7 +1,7 @@
 // Which graded tests a node fails, given its verdict (the failures that the grader's runs found).
 // The made-up assignment has five tests: `paper` (the node neither throws nor departs from the Raft
 // paper), `safety`, and three goals, which a cluster must reach in time: `idea` (for the chapter's
-// new idea), `second`, and `third`. docs/grader.md promises these policies to teachers.
+// new idea), `second`, and `third`. docs/scoring.md promises these policies to teachers.
 
 import test from 'tape';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
