@@ -18,7 +18,7 @@ export function writeMissingFiles(folder: string, files: ProjectFiles): string[]
   return missing.map(([file]) => file);
 }
 
-/** A paragraph of the README. The guide arrives only with `npm install`, which Windows may refuse. */
+/** For the README. It mentions Windows, because the guide arrives only with `npm install`. */
 export const studentGuideNote = `If you are new here, run \`npm install\`, and then \`npx raft-notebook notebook student-guide\`, which prints the address of the student guide.
 In Windows PowerShell, type \`npm.cmd\` and \`npx.cmd\` in place of \`npm\` and \`npx\`.`;
 
