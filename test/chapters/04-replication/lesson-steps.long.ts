@@ -21,7 +21,7 @@ const steps = [
 test('after each step of lesson 4, the rules that it has asked for survive the attacks that it promises', (t) => {
   const lesson = readPackageFile('chapters/04-replication/README.md');
   // An invitation is the text under a heading such as "### Write the rules for step 1".
-  const invitations = lesson.match(/(?<=^### Write the rules for step \d\n\n)[^#]*/gm);
+  const invitations = lesson.match(/(?<=^### Write the rules for step \d\n\n)[^]*?(?=^#)/gm);
   const solvedRules = Object.entries(student(() => true));
   const folder = createFolderWith({});
 
