@@ -20,6 +20,7 @@ import { BuildCache, buildCacheFolder } from '../../../../apps/cli/common/build-
 import { longTest } from '../../../tiers.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { runCliIn } from '../command.ts';
+import { needsSymlinks } from '../../../capabilities.ts';
 
 /** The website's sources are not in the package, but what is built from them is. */
 const websiteSource = 'apps/website/site.ts';
@@ -113,7 +114,7 @@ test('an edit behind a link is noticed, and a circle of links does no harm', (t)
   t.end();
 });
 
-test('replacing a file by a link to the same file counts as a change', (t) => {
+test('replacing a file by a link to the same file counts as a change', needsSymlinks, (t) => {
   const { init, pathOf } = createCheckout(t);
   const moved = join(createEmptyFolder(t), 'log.ts');
   init();
