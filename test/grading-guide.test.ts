@@ -7,11 +7,10 @@ import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../lib/files/root.ts';
 import { createFolderWith } from './apps/grader/handed-in.ts';
+import { needsPosixShell } from './capabilities.ts';
 import { firstCommands, forgetfulVoterSource } from './grading-guide.ts';
 
-const needsUnixShell = { skip: process.platform === 'win32' };
-
-test("in a clone, the guide's first commands make Ada's submission", needsUnixShell, (t) => {
+test("in a clone, the guide's first commands make Ada's submission", needsPosixShell, (t) => {
   // The test must not leave a file in the clone, so it takes the text from standard output.
   const commands = firstCommands.replace('> ada.ts', '');
 
@@ -21,7 +20,7 @@ test("in a clone, the guide's first commands make Ada's submission", needsUnixSh
   t.end();
 });
 
-test("in a project, the guide's first commands make Ada's submission", needsUnixShell, (t) => {
+test("in a project, the guide's first commands make Ada's submission", needsPosixShell, (t) => {
   const project = createFolderWith({ 'package.json': '{ "name": "my-raft" }' });
   mkdirSync(join(project, 'node_modules'));
   symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'));
