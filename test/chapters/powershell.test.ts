@@ -1,4 +1,4 @@
-// A student on Windows can type the commands of the README, the student's guide, and the lessons
+// A student on Windows can type the commands of the README, the student guide, and the lessons
 // into Windows PowerShell 5.1, or else the page says what to type. No test runs PowerShell: the
 // differences below are from Microsoft's documentation, and from npm's own scripts.
 
@@ -58,7 +58,7 @@ test('a command that PowerShell gets wrong is found, unless its page says what t
   t.end();
 });
 
-test("the commands of the README, the student's guide, and the lessons suit PowerShell", (t) => {
+test('the commands of the README, the student guide, and the lessons suit PowerShell', (t) => {
   // etcd's adapter is built from Debian's packages, so its page sends the reader to WSL.
   const needsWsl = 'starters/etcd/README.md';
   const lessons = listMarkdownPages().filter((file) => /^(chapters|starters)\//.test(file));

@@ -84,7 +84,7 @@ test("every page warns before it shows code, a rule's conditions, or what a rule
   t.end();
 });
 
-test("a lesson says how to check its exercise, and links to the student's guide", (t) => {
+test('a lesson says how to check its exercise, and links to the student guide', (t) => {
   for (const { name } of gradedChapters) {
     const inline = parsePage(lessonFile(name)).flatMap(({ children }) => children ?? []);
     const command = `npx raft-notebook watch ${parseChapterNumber(name)}`;

@@ -30,9 +30,9 @@ export function computeCheckoutFingerprint(checkout: string): string {
   function visit(path: string): void {
     const fullPath = join(checkout, path);
     // An editor may leave a link that leads nowhere, as Emacs does with `.#log.ts`.
-    const stats = statSync(fullPath, { throwIfNoEntry: false });
-    if (stats === undefined) return;
+    if (!existsSync(fullPath)) return;
 
+    const stats = statSync(fullPath);
     const realPath = realpathSync.native(fullPath);
     if (stats.isFile()) {
       // The time gives away an edit that was made and undone during a build.

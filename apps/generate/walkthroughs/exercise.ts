@@ -22,7 +22,7 @@ export function renderExerciseInvitation(chapter: Chapter): readonly string[] {
   ];
   const howToCheck = [
     `On your own computer, \`npx raft-notebook watch ${chapterNumber}\` checks \`${exerciseFile(chapter)}\` each time you save it.`,
-    `[The student's guide](${docsUrl}/student-guide.md) shows how to get started, and how to read a verdict.`,
+    `[The student guide](${docsUrl}/student-guide.md) shows how to get started, and how to read a verdict.`,
   ];
   return joinLineBlocks([task.join(' ')], [howToCheck.join(' ')]);
 }
