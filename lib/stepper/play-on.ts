@@ -107,8 +107,8 @@ function computeRepetitionKey({ lastStep, world }: Moment): string {
 }
 
 /**
- * Describes the cluster's status, which is known to last for `stepsAhead` more steps. A notice has
- * only one line, so the text goes into a turning point at the last step.
+ * Describes the cluster's status, which is known to last for `stepsAhead` more steps. A notice must
+ * be short, so the text goes into a turning point at the last step.
  */
 function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): InteractiveRun {
   const run = interactive.loaded;

@@ -11,7 +11,7 @@ import { createStepperView } from '../../../lib/stepper/keys.ts';
 import { formatRunAsText } from '../../../lib/stepper/print.ts';
 import { drawStepperScreen } from '../../../lib/stepper/screen.ts';
 import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
-import { displayWidthOf } from '../../../lib/terminal/text.ts';
+import { displayWidthOf, stripStyles } from '../../../lib/terminal/text.ts';
 import type { TraceStep } from '../../../lib/trace/trace.ts';
 import { shownRuns } from '../../support.ts';
 import { sceneNamed, screenAt } from './scenes.ts';
@@ -261,5 +261,21 @@ test('heartbeats that are in flight are not said to have arrived', (t) => {
 
   // "B sends heartbeats, which will reach C." In the drawing below, ◁╌ marks a message in flight.
   t.match(screen, /which will reach C\. .* ◁╌/);
+  t.end();
+});
+
+test('a notice that is wider than the terminal takes rows from the panel, and is not cut', (t) => {
+  const notice =
+    "Saved. Open it: npx raft-notebook run my-run.trace.jsonl capstone --build 'cc -o raft raft.c' --exec ./raft";
+  const [{ chapter, trace }] = shownRuns(chapters[0]);
+  const view = { ...createStepperView(), notice };
+
+  const { lines } = drawStepperScreen(buildLoadedRun(chapter, trace), view, 1, {
+    columns: 80,
+    rows: 24,
+  });
+
+  t.equal(lines.length, 24);
+  t.equal(lines.slice(-2).map(stripStyles).join(' '), notice);
   t.end();
 });
