@@ -181,7 +181,7 @@ function gradeRuns(assignment: Assignment, job: GradingJob, notify: Notify): Pro
  * The full grading waits for a retry, so a program that hangs there is given up on sooner. That
  * costs only the early feedback.
  */
-const processLimitsInRetry = { secondsPerAnswer: 3 };
+const processLimitsInRetry = { secondsPerAnswer: 5 };
 
 async function gradeProcess(
   base: BaseContext,
