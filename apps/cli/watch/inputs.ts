@@ -2,7 +2,7 @@
 // result: the scripts that an exercise imports, and the "course", which is the points and any tests
 // that a teacher has added. A file's "stamp" is a string that changes whenever the file is saved.
 
-import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
@@ -20,7 +20,6 @@ import {
 } from '../../grader/course/course.ts';
 import { isPackageModule } from '../../grader/intake/imports.ts';
 import { isScriptFileName, originalStemOf, stemOf } from '../../grader/intake/sources.ts';
-import { listProgramFolders } from '../../grader/submission/program-sources.ts';
 import { tryOrUndefined, readFileStamp } from './saves.ts';
 
 /**
@@ -119,16 +118,6 @@ function joinIgnoringCase(folder: string, path: string): string {
     joined = match !== undefined && existsSync(match) ? match : join(joined, name);
   }
   return joined;
-}
-
-/**
- * Python trusts its compiled copy of a module while the source has the same size and was modified
- * in the same second. So it would miss a quick second save that changes `<` to `>`.
- */
-export function removePythonCaches(programFolder: string): void {
-  for (const folder of listProgramFolders(programFolder)) {
-    tryOrUndefined(() => rmSync(join(folder, '__pycache__'), { recursive: true }));
-  }
 }
 
 /**

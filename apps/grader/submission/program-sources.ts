@@ -1,6 +1,6 @@
 // Finds the Python and Go files of a program that runs in its own folder on disk.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import type { Dirent } from 'node:fs';
 import { join, parse, relative } from 'node:path';
 import { readSavedTextOrEmpty } from '../../../lib/files/read-text.ts';
@@ -26,6 +26,20 @@ export function listProgramFolders(folder: string, codeAbove = ''): string[] {
     .filter((entry) => entry.isDirectory() && entry.name !== 'graded' && code.includes(entry.name))
     .flatMap(({ name }) => listProgramFolders(join(folder, name), code));
   return sources.length > 0 ? [folder, ...subfolders] : subfolders;
+}
+
+/**
+ * Python trusts its compiled copy of a module while the source has the same size and was modified
+ * in the same second. So it would miss a quick second save that changes `<` to `>`.
+ */
+export function removePythonCaches(programFolder: string): void {
+  for (const folder of listProgramFolders(programFolder)) {
+    try {
+      rmSync(join(folder, '__pycache__'), { recursive: true, force: true });
+    } catch {
+      // The folder may be read-only, or a running copy of the program may be writing to it.
+    }
+  }
 }
 
 /** Whether the bytes begin with the byte order mark of UTF-16. */

@@ -4,7 +4,7 @@
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { assertSourcesDecodable } from './program-sources.ts';
+import { assertSourcesDecodable, removePythonCaches } from './program-sources.ts';
 import type { ExternalProgram } from '../../../lib/grader/child-process/process-node.ts';
 import {
   buildPythonRestartLoop,
@@ -110,7 +110,11 @@ export async function openProgramAtPath(
 ): Promise<Submission> {
   const title = formatSubmissionPath(path);
   const item = existsSync(path) ? openIntakeItem(path) : undefined;
-  if (item?.kind === 'folder') return buildSubmission(title, path, scope, commands);
+  if (item?.kind === 'folder') {
+    // The sandbox runs a copy, which has no caches.
+    if (!scope.sandboxesCommands) removePythonCaches(path);
+    return buildSubmission(title, path, scope, commands);
+  }
   if (!item || !isSupportedArchive(item)) {
     throw new UsageError(`No folder or supported archive was found at ${title}.`);
   }
