@@ -9,6 +9,7 @@ import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
 import { buildUnloadedChapter } from '../../lib/stepper/own-chapter.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
+import { formatCommand, quoteForShell } from '../../lib/terminal/format-command.ts';
 import {
   findProjectChapterFolder,
   isOwnChapterPath,
@@ -23,7 +24,7 @@ import {
   refuseChallengeAndLogs,
   withChapterFlags,
 } from './common/open-chapter.ts';
-import { parseTarget } from './common/target.ts';
+import { isPath, isTraceName, parseTarget } from './common/target.ts';
 
 const stepperCommand = withStepperFlags(
   createSubcommand(
@@ -51,6 +52,7 @@ export const command = withChapterFlags(stepperCommand)
 
     const target = parseTarget('run', [what, ...rest]);
     const { node } = target;
+    if (node !== undefined) assertMayBeNode(node);
     if (target.kind === 'trace') return runTrace(target.file, node, chapterFlag, flags);
 
     if (chapterFlag !== undefined) {
@@ -74,6 +76,21 @@ export const command = withChapterFlags(stepperCommand)
     }
     return openChapterWithFlags(chapter, { ...flags, exercise: node });
   });
+
+/** The second argument is a node, but users also put a scenario, a step, or a trace there. */
+function assertMayBeNode(word: string): void {
+  if (isTraceName(word)) {
+    throw new UsageError(
+      `The second argument must be your node, but ${word} is a recorded run. To step through it, run:\n  ${formatCommand('run')} ${quoteForShell(word)}`,
+    );
+  }
+  if (isPath(word)) return;
+
+  const flag = /^\d+$/.test(word) ? '--step' : '--scenario';
+  throw new UsageError(
+    `The second argument must be your node, but there is no file or folder ${word}. Did you mean \`${flag} ${word}\`?`,
+  );
+}
 
 async function runTrace(
   file: string,

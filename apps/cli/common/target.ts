@@ -103,7 +103,8 @@ export function findSubject<Name extends CommandName>(
   return { subject: { ...subject, milestone }, rest: afterSecond };
 }
 
-const isPath = (word: string) => /[./\\]/.test(word) || existsSync(word);
+/** Whether the word is spelled like a path, or names an existing file or folder. */
+export const isPath = (word: string): boolean => /[./\\]/.test(word) || existsSync(word);
 
 function findInBook(word: string): SubjectOf<'grade'> | undefined {
   const name = findChapterName(word);

@@ -189,8 +189,13 @@ function describeNextStage(
 ): string {
   const lines = describeEarlierFailure(next, stages, report, color);
 
-  const subject = isReached(next, report.tests) ? 'the first failing test in' : 'the next step,';
-  lines.push('', `The rest of this report is about ${subject} ${next.title}.`, '');
+  lines.push('');
+
+  // A stage that is graded alone need not be the next step, because an earlier one may fail.
+  if (stages.length > 1) {
+    const subject = isReached(next, report.tests) ? 'the first failing test in' : 'the next step,';
+    lines.push(`The rest of this report is about ${subject} ${next.title}.`, '');
+  }
 
   const [task = '', ...references] = describeStageTask(next);
   lines.push(...wrapToColumns(task, textColumns), ...references, '');

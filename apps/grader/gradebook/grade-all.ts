@@ -29,6 +29,7 @@ import { describeReplacedUploads } from './latest-work.ts';
 import type { RegradingPlan } from './regrading.ts';
 import { isRowOf, planRegrading } from './regrading.ts';
 import type { StoredRow } from './results-folder.ts';
+import { describeUnassignedChapters } from './review-notes.ts';
 import type { GradebookEntry, GradebookRow } from './summary.ts';
 import { formatGradebookTable, buildUngradedRow } from './summary.ts';
 import { listUploadsOfRow } from './work-history.ts';
@@ -95,6 +96,7 @@ async function gradeIntoFolder(
     ...replaced.flatMap(({ superseded }) => superseded),
   ];
   const classNotes = [
+    ...describeUnassignedChapters(batch.asked, rows),
     ...course.warnings,
     ...plan.reviewNotes,
     ...replaced.flatMap(({ warnings }) => warnings),

@@ -1,7 +1,8 @@
-// Finds what a teacher must know about one result in a class, beyond its points: files that could
-// not be read or were not used, and copies of the solution. A submitted program has either source
-// `files`, or a `command` if it runs as an external process.
+// Finds what a teacher must know about a class's results, beyond their points: files that could not
+// be read or were not used, copies of the solution, and chapters that nobody has done. A submitted
+// program has either source `files`, or a `command` if it runs as an external process.
 
+import { gradedChapters } from '../../../chapters/chapters.ts';
 import { chapterOf } from '../../../lib/chapter/assignment.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
 import { computeScore } from '../../../lib/grader/report/report.ts';
@@ -12,7 +13,9 @@ import { listSubmissionContents } from '../intake/contents.ts';
 import { isSupportedArchive } from '../intake/items.ts';
 import { isOnlineTextEntry } from '../intake/platforms.ts';
 import { isScriptFileName } from '../intake/sources.ts';
+import type { GradingScope } from '../submission/submissions.ts';
 import type { Submission } from '../submission/types.ts';
+import type { GradebookRow } from './summary.ts';
 
 /**
  * Adds the student's name to a report. If the work may be in a file that could not be read, the
@@ -101,6 +104,26 @@ function listUnusedFiles(submission: Submission, { originals, folder }: StudentU
     .filter((item) => isScriptFileName(item.name) || isSupportedArchive(item))
     .map(({ name }) => name)
     .filter((name) => !usedTopLevelNames.includes(name));
+}
+
+/** Without `--chapter`, all chapters count, which a teacher who has assigned a few doesn't want. */
+export function describeUnassignedChapters(
+  asked: GradingScope,
+  rows: readonly GradebookRow[],
+): string[] {
+  if (asked.chapters.length > 0) return [];
+
+  // A test's ID begins with its chapter: `03-voting/safety`.
+  const earned = rows.flatMap(({ byTest = {} }) => Object.keys(byTest).filter((id) => byTest[id]));
+  const worked = gradedChapters
+    .map(({ name }) => name)
+    .filter((name) => earned.some((id) => id.startsWith(`${name}/`)));
+  if (worked.length === 0 || worked.length === gradedChapters.length) return [];
+
+  const flags = worked.map((name) => `--chapter ${name}`).join(' ');
+  return [
+    `These grades are for all chapters, but students earned points only in ${list(worked)}. If you assigned no others, grade again with \`${flags}\` before you return the grades.`,
+  ];
 }
 
 const listSourcePrograms = ({ exercises }: Submission) =>

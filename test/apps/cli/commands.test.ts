@@ -21,6 +21,7 @@ import { command as hint } from '../../../apps/cli/hint.ts';
 import { command as nodeCommand } from '../../../apps/cli/database/node.ts';
 import { command as progress } from '../../../apps/cli/progress.ts';
 import { command as replay } from '../../../apps/cli/database/replay.ts';
+import { command as run } from '../../../apps/cli/run.ts';
 import { command as search } from '../../../apps/cli/search.ts';
 import { command as stress } from '../../../apps/cli/stress/stress.ts';
 import { site } from '../../../tools/site.ts';
@@ -69,8 +70,16 @@ const misspelledChapter = [hint, search, watch].flatMap((command): Mistake[] => 
 const mistakes: readonly Mistake[] = [
   ...misspelledHelp,
   ...misspelledChapter,
-  [search, '', "Missing required argument 'chapter'. Use `--help` to see the usage."],
-  [hint, '', "Missing required argument 'what'. Use `--help` to see the usage."],
+  [
+    search,
+    '',
+    'An argument is missing: a chapter number or name, such as 3 or voting. Use `--help` to see the usage.',
+  ],
+  [hint, '', 'or a milestone, such as elect. Use `--help` to see the usage.'],
+  [run, '3 split-vote', 'no file or folder split-vote. Did you mean `--scenario split-vote`?'],
+  [run, 'longest-log-leads 5', 'Did you mean `--step 5`?'],
+  [run, '3 my.trace.jsonl', `To step through it, run:\n  ${formatCommand('run')} my.trace.jsonl`],
+  [grade, '1 2', 'To grade several chapters, use `--chapter 1 --chapter 2`.'],
   [
     bench,
     '3',

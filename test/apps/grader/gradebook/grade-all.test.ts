@@ -184,3 +184,15 @@ longTest('continuing regrades after a change to a file that a test reads', async
   writeFileSync(join(course, 'role.txt'), 'follower\n');
   t.match(await grade(), /0 kept, 1 graded/);
 });
+
+test('a teacher who forgets `--chapter` is told that the grades are for all chapters', async (t) => {
+  const download = createFolderWith({ 'ada/01-roles/exercise.ts': code });
+  const run = async () => failWith('Right.', { status: 'passed' });
+  const grade = async (...flags) => {
+    const args = [download, '--all', '--skip-types', '--out', createFolderWith({}), ...flags];
+    return (await gradeWithArguments(args, Object.assign(new Workers(0), { run }))).text;
+  };
+
+  t.match(await grade(), /Please check:\n.*for all chapters.* with `--chapter 01-roles` before/);
+  t.doesNotMatch(await grade('--chapter', '1', '--chapter', '2'), /for all chapters/);
+});
