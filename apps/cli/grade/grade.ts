@@ -4,7 +4,7 @@
 //
 // Read the rest in this order:
 // 1. grade-choice.ts decides what the arguments name.
-// 2. run-grade.ts grades that, and writes the result. first-crash.ts reports a crash meanwhile.
+// 2. run-grade.ts grades that, and writes the result. first-problem.ts reports early.
 //    older-result.ts keeps an earlier result from passing for the new one.
 // 3. capstone.ts words the result for the capstone, the Raft that a student writes from scratch.
 // 4. test.ts is the `test` command. Its helpers are test-trace.ts, test-suites.ts, and

@@ -24,7 +24,7 @@ import { resolveInProject, requireProjectPath } from '../common/project.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { capstoneName } from '../common/target.ts';
 import { requireCapstoneFolder, formatCapstoneReport, rememberMilestone } from './capstone.ts';
-import { createFirstCrashPrinter } from './first-crash.ts';
+import { createFirstProblemPrinter } from './first-problem.ts';
 import { refuseHandoutWithoutChapter } from './own-chapter.ts';
 import { parseFeatureList } from '../common/choose-chapter.ts';
 import {
@@ -281,7 +281,7 @@ async function gradeOneSubmission(
       ...grading,
       skipTypes: flags.skipTypes ?? false,
       runs,
-      ...(isForTerminal(flags) && createFirstCrashPrinter()),
+      ...(isForTerminal(flags) && createFirstProblemPrinter()),
       hasSpareThread: workers.size > 1,
     });
     if (doubt && !awaitsResult(flags)) throw doubt;

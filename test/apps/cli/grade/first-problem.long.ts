@@ -1,9 +1,11 @@
-// If a student's node throws, a terminal shows the error at once, while the score is still being
-// calculated. `shows(pattern)` waits for matching output, and throws if none comes. After the
+// If a student's node throws or is unsafe, a terminal shows that at once, while the score is still
+// being calculated. `shows(pattern)` waits for matching output, and throws if none comes. After the
 // command has ended, the test's shell prints its exit code, as in "code 1".
 
 import test from 'tape';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
+import { withEdits } from '../../../bugs/edited.ts';
 import { runInPseudoTerminal, skip as hasNoShell } from '../../../pseudo-terminal.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { cliPath } from '../command.ts';
@@ -46,6 +48,21 @@ for (const args of [gradeScript, gradeProgram, 'grade capstone']) {
     t.equal(sent().split('Still calculating').length, 2, 'one notice splits the output in two');
   });
 }
+
+test('an unsafe milestone is shown before the later ones are graded', { skip }, async (t) => {
+  const countsTwice = withEdits(readPackageFile('test/cases/capstone/correct.py'), [
+    [' and msg["from"] not in self.supporters', ''],
+  ]);
+  const { shows, sent, terminal } = runInPseudoTerminal(
+    t,
+    `cd "${createFolderWith({ 'capstone/raft.py': countsTwice })}"; npm_package_name= "${process.execPath}" "${cliPath}" grade capstone --seed 1`,
+  );
+
+  await shows(/Still calculating/);
+  terminal.write('\u0003');
+
+  t.match(sent(), /✗ Elect\s+│ In step \d+, [^]*Still calculating/);
+});
 
 test('`watch` shows the error and its line while the tests still run', { skip }, async (t) => {
   const { shows, terminal } = startInTerminal(t, 'watch capstone');
