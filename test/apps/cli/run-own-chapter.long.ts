@@ -38,8 +38,8 @@ test('`--out` with a folder writes a trace and a walkthrough whose pictures exis
   const folder = join(createCourse(t), '21-witness');
 
   const page = readFileSync(join(folder, 'traces/commits-with-witness.md'), 'utf8');
-  // "](commits-with-witness.svg)", but not "](#term)"
-  const links = [...page.matchAll(/\]\(([^#)]+)\)/g)].map(([, link]) => link);
+  // "](commits-with-witness.svg)", but not "](#term)" or "](https://raft.github.io/raft.pdf)"
+  const links = [...page.matchAll(/\]\(([^#:)]+)\)/g)].map(([, link]) => link);
 
   t.ok(existsSync(join(folder, traceName)));
   t.ok(links.length > 0 && links.every((link) => existsSync(join(folder, 'traces', link))));
