@@ -34,10 +34,12 @@ export function listProgramFolders(folder: string, codeAbove = ''): string[] {
  */
 export function removePythonCaches(programFolder: string): void {
   for (const folder of listProgramFolders(programFolder)) {
+    const cache = join(folder, '__pycache__');
+    const compiledModules = readEntries(cache).filter(({ name }) => name.endsWith('.pyc'));
     try {
-      rmSync(join(folder, '__pycache__'), { recursive: true, force: true });
+      for (const { name } of compiledModules) rmSync(join(cache, name), { force: true });
     } catch {
-      // The folder may be read-only, or a running copy of the program may be writing to it.
+      // The folder may be read-only.
     }
   }
 }
