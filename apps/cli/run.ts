@@ -52,7 +52,7 @@ export const command = withChapterFlags(stepperCommand)
 
     const target = parseTarget('run', [what, ...rest]);
     const { node } = target;
-    if (node !== undefined) assertMayBeNode(node);
+    if (node !== undefined) assertMayBeNode(node, { hasScenarios: target.kind !== 'trace' });
     if (target.kind === 'trace') return runTrace(target.file, node, chapterFlag, flags);
 
     if (chapterFlag !== undefined) {
@@ -78,7 +78,7 @@ export const command = withChapterFlags(stepperCommand)
   });
 
 /** The second argument is a node, but users also put a scenario, a step, or a trace there. */
-function assertMayBeNode(word: string): void {
+function assertMayBeNode(word: string, { hasScenarios }: { readonly hasScenarios: boolean }): void {
   if (isTraceName(word)) {
     throw new UsageError(
       `The second argument must be your node, but ${word} is a recorded run. To step through it, run:\n  ${formatCommand('run')} ${quoteForShell(word)}`,
@@ -86,10 +86,10 @@ function assertMayBeNode(word: string): void {
   }
   if (isPath(word)) return;
 
-  const flag = /^\d+$/.test(word) ? '--step' : '--scenario';
-  throw new UsageError(
-    `The second argument must be your node, but there is no file or folder ${word}. Did you mean \`${flag} ${word}\`?`,
-  );
+  const problem = `The second argument must be your node, but there is no file or folder ${word}.`;
+  if (/^\d+$/.test(word)) throw new UsageError(`${problem} Did you mean \`--step ${word}\`?`);
+  if (hasScenarios) throw new UsageError(`${problem} Did you mean \`--scenario ${word}\`?`);
+  throw new UsageError(problem);
 }
 
 async function runTrace(

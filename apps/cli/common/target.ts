@@ -96,9 +96,7 @@ export function findSubject<Name extends CommandName>(
   const mayNameMilestone = subject.kind === 'capstone' && findMilestoneName(word) === undefined;
   if (!mayNameMilestone || second === undefined || isPath(second)) return { subject, rest };
 
-  const milestone = /^\d+$/.test(second)
-    ? milestoneNames[Number(second) - 1]
-    : findMilestoneName(second);
+  const milestone = findMilestoneByNameOrNumber(second);
   if (milestone === undefined) throw unknownMilestoneError(second, 'milestone or file');
   return { subject: { ...subject, milestone }, rest: afterSecond };
 }
@@ -123,6 +121,10 @@ export function findMilestoneName(word: string): string | undefined {
     .replace(/^capstone-/, '');
   return milestoneNames.includes(name) ? name : undefined;
 }
+
+/** Only for a word that follows the capstone's name. Anywhere else, a number is a chapter. */
+export const findMilestoneByNameOrNumber = (word: string): string | undefined =>
+  /^\d+$/.test(word) ? milestoneNames[Number(word) - 1] : findMilestoneName(word);
 
 /** Matches `raft.py`, `go/node.go`, `capstone/`, and `../capstone/raft.ts`. */
 const looksLikeNode = (word: string) => /\.(py|go)$|(^|[\\/])capstone([\\/][^\\/]*)?$/.test(word);

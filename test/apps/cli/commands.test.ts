@@ -80,6 +80,8 @@ const mistakes: readonly Mistake[] = [
   [run, 'longest-log-leads 5', 'Did you mean `--step 5`?'],
   [run, '3 my.trace.jsonl', `To step through it, run:\n  ${formatCommand('run')} my.trace.jsonl`],
   [grade, '1 2', 'To grade several chapters, use `--chapter 1 --chapter 2`.'],
+  [grade, 'capstone 1 2', 'several milestones, use `--chapter elect --chapter replicate`.'],
+  [grade, 'elect replicate', 'several milestones, use `--chapter elect --chapter replicate`.'],
   [
     bench,
     '3',
@@ -205,6 +207,15 @@ longTest('each usage mistake gets a short message that says what would be right'
     t.ok(message.includes(expectedText), `${command.name()} ${args}: ${message}`);
     t.equal(countLines(message), countLines(expectedText), 'in one line, apart from a command');
   }
+});
+
+test('`run` suggests no `--scenario` for a recorded run, which refuses that flag', async (t) => {
+  const error = await parseAndRunCommand(run, ['longest-log-leads', 'typo']).catch((e) => e);
+
+  t.equal(
+    error.message,
+    'The second argument must be your node, but there is no file or folder typo.',
+  );
 });
 
 longTest('`grade --help` names every milestone, without loading a chapter or the grader', (t) => {
