@@ -69,7 +69,7 @@ interface Platform {
  * `bin` is the command of an installed package, and `home` a new folder with no space in its path.
  */
 export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.ProcessEnv): void {
-  const fasterNpm = { npm_config_prefer_offline: 'true', npm_config_audit: 'false' };
+  const fasterNpm = { npm_config_audit: 'false' };
   const platform: Platform = {
     home,
     submission: join(home, 'submission'),
