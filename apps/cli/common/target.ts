@@ -122,7 +122,10 @@ export function findMilestoneName(word: string): string | undefined {
   return milestoneNames.includes(name) ? name : undefined;
 }
 
-/** Only for a word that follows the capstone's name. Anywhere else, a number is a chapter. */
+/**
+ * Returns `repair` for `repair` or `3`. Use it only for a word that follows `capstone` or a
+ * milestone, because anywhere else, a number is a chapter.
+ */
 export const findMilestoneByNameOrNumber = (word: string): string | undefined =>
   /^\d+$/.test(word) ? milestoneNames[Number(word) - 1] : findMilestoneName(word);
 
