@@ -21,9 +21,14 @@ export const longTest = isLong ? test : () => {};
 
 export const nightlyTest = isNightly ? test : () => {};
 
-/** For slow cases that differ only in their chapter or page: every third, or nightly all. */
-export const sampleUnlessNightly = <T>(cases: readonly T[]): T[] =>
-  cases.filter((_, position) => isNightly || position % 3 === 0);
+/**
+ * For slow cases that differ only in their chapter or page: every third, or nightly all. The sample
+ * begins with case number `first`. Tests of one area take different samples, so that CI still
+ * reaches every chapter.
+ */
+export function sampleUnlessNightly<T>(cases: readonly T[], first: 1 | 2 | 3): T[] {
+  return isNightly ? [...cases] : inShard(cases, { number: first, count: 3 });
+}
 
 /** If tools/test-files.ts splits this file into parts, this part's cases. Otherwise, all cases. */
 export const inThisPart = <T>(cases: readonly T[]): T[] =>

@@ -70,7 +70,7 @@ test("every page warns before it shows code, a rule's conditions, or what a rule
   const isRevealing = (token) => isCode(token) || revealingText.test(token.content);
   const pagesIn = (folder) => listMarkdownPages().filter((file) => file.startsWith(folder));
   const pages = [...pagesIn('chapters/'), ...pagesIn('starters/')];
-  pages.push(...sampleUnlessNightly(pagesIn('traces/')));
+  pages.push(...sampleUnlessNightly(pagesIn('traces/'), 3));
 
   const tokensByPage = new Map(pages.map((file) => [file, parsePage(file)]));
   const revealing = pages.filter((file) => tokensByPage.get(file).some(isRevealing));

@@ -25,7 +25,7 @@ async function gradeText(chapter, text) {
   return graded({ chapter: chapter.name, node: await loadExercise(chapter, text) });
 }
 
-for (const chapter of sampleUnlessNightly(gradedChapters)) {
+for (const chapter of sampleUnlessNightly(gradedChapters, 2)) {
   test(`the untouched exercise of ${chapter.name} earns no points`, async (t) => {
     const { points } = await gradeText(chapter, readPackageFile(exerciseFile(chapter)));
 

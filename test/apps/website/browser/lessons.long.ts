@@ -52,7 +52,7 @@ async function followPrompts(figure, conclusion: string) {
   }
 }
 
-for (const { name } of sampleUnlessNightly(chapters)) {
+for (const { name } of sampleUnlessNightly(chapters, 2)) {
   visit(
     `whenever the first prompt of ${name} is in view, so is a Next button that works`,
     `chapters/${name}/index.html`,

@@ -117,7 +117,7 @@ visit(
       await page.setViewportSize(screen);
       await page.addInitScript(defineNameHelper);
 
-      for (const { name } of sampleUnlessNightly(chapters)) {
+      for (const { name } of sampleUnlessNightly(chapters, 1)) {
         await page.goto(`${notebook.address}chapters/${name}/index.html`);
         await waitForFigures(page);
         // A transparent page has the same layout, and no pixels to draw.

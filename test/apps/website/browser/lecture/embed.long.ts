@@ -244,7 +244,7 @@ visit(
     const replayWithRealRules = `await press(/real rules/); ${pressNextToEnd}`;
 
     const allChallenges = chapters.flatMap(({ challenges = [] }) => challenges);
-    for (const { name, solution } of sampleUnlessNightly(allChallenges)) {
+    for (const { name, solution } of sampleUnlessNightly(allChallenges, 3)) {
       const url = address + challengePage(name);
       await page.goto(`${url}?embed`);
       const faultsBeforeWin = await pressAndListFaults(page, readHintsAndWatchSolution);
