@@ -52,8 +52,12 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
   const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };
 
   // The field `loop` is not hashed, because it has this package's install path, which may change.
-  // Nothing is lost, because it follows from the command.
-  const portableCommands = commands && { ...commands, loop: undefined };
+  // Nothing is lost, because it follows from the command, as `isLoopInterruptible` does.
+  const portableCommands = commands && {
+    ...commands,
+    loop: undefined,
+    isLoopInterruptible: undefined,
+  };
   const options = [asked.importsAs?.name, asked.isCapstone, portableCommands, format, skipTypes];
   return sha256(JSON.stringify([version, seed, chapterSettings, course.visibility, options]));
 }

@@ -6,7 +6,10 @@ import { spawnSync } from 'node:child_process';
 import { homedir, tmpdir } from 'node:os';
 import { isAbsolute } from 'node:path';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { pythonRestartScript } from '../../../lib/grader/child-process/start-over.ts';
+import {
+  privateFoldersVariable,
+  pythonRestartScript,
+} from '../../../lib/grader/child-process/start-over.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import type { Budgets } from './confine/budget.ts';
 import { listWordsToCloseInheritedFiles } from './confine/inherited-files.ts';
@@ -32,7 +35,10 @@ export interface SandboxContents {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** The size of /tmp and of /dev/shm, which are in memory. Each process of a node has its own. */
+/** These are in memory, and each sandbox has its own. */
+const memoryFolders = ['/tmp', '/dev/shm'];
+
+/** The size of each of them. */
 const memoryFolderBytes = 100 * 2 ** 20;
 
 let sizeOptions: string[] | undefined;
@@ -65,7 +71,12 @@ export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: San
     [...hiddenPaths, homedir(), tmpdir(), packageRoot, ...listGoCaches()],
   );
   const { LD_LIBRARY_PATH = '' } = process.env;
-  const variables = Object.entries({ PATH: toolchain.searchPath, LD_LIBRARY_PATH, ...env });
+  const variables = Object.entries({
+    PATH: toolchain.searchPath,
+    LD_LIBRARY_PATH,
+    [privateFoldersVariable]: memoryFolders.join(' '),
+    ...env,
+  });
 
   return [
     listWordsToCloseInheritedFiles(),
@@ -73,7 +84,7 @@ export function listSandboxWords(contents: SandboxContents, { hiddenPaths }: San
     // Root keeps its capabilities unless they are dropped, and could then undo any mount.
     ['--unshare-all', '--cap-drop', 'ALL', '--die-with-parent'],
     ['--proc', '/proc', '--dev', '/dev'],
-    ['/tmp', '/dev/shm'].flatMap((folder) => [...findSizeOptions(bwrap), '--tmpfs', folder]),
+    memoryFolders.flatMap((folder) => [...findSizeOptions(bwrap), '--tmpfs', folder]),
     options,
     writableFolders.flatMap((folder) => ['--bind', folder, folder]),
     [...covers, '/proc', '/dev', '/'].flatMap((folder) => ['--remount-ro', folder]),

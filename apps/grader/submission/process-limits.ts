@@ -112,7 +112,7 @@ export async function confineProgram(
     const commands = sandbox
       ? await buildSandboxedCommands(setup, sandbox)
       : buildUnixCommands(setup);
-    return { ...commands, ...common, limits: nodeLimits, buildLimits };
+    return { ...commands, ...common, isLoopInterruptible: !isGo, limits: nodeLimits, buildLimits };
   });
   return { program: { kind: 'program', ...filled }, close };
 }
@@ -207,7 +207,7 @@ async function buildSandboxedCommands(setup: Setup, sandbox: Sandbox) {
 
 const isWindows = () => process.platform === 'win32';
 
-/** `loop` is a variant of `command` that restarts the program cheaply after a crash. */
+/** `loop` is a variant of `command` that restarts the program cheaply. */
 function buildUnixCommands({ isGo, tool, goEnv, home, mainFile, goBuilds }: Setup) {
   // We pass on no other variables of the grader, because they may hold secrets.
   const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;

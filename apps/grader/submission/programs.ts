@@ -62,10 +62,9 @@ export function parseProgramCommands(
 
   // The language's tool begins the build command, or, if nothing is built, the start command.
   const version = readToolVersion(build ?? exec);
-  const loop = buildRestartLoop(exec, version);
   return {
     command: exec,
-    ...(loop && { loop }),
+    ...buildRestartLoop(exec, version),
     ...(build !== undefined && { build }),
     ...(version && { version }),
   };
@@ -89,16 +88,17 @@ const pythonCommandPattern =
   /^('[^']*python[\d.]*'|[\w./@+-]*python[\d.]*(?: -u)?) ('[^']+\.py'|[\w./-]+\.py)$/;
 
 /**
- * Builds a command that restarts the program cheaply after a crash. We can do so only if `exec` is
- * known to start Go, or a single file of Python without arguments.
+ * Builds a command that restarts the program cheaply. We can do so only if `exec` is known to
+ * start Go, or a single file of Python without arguments.
  */
-function buildRestartLoop(exec: string, version: string | undefined): string | undefined {
-  if (process.platform === 'win32' || version === undefined) return undefined;
-  if (version.startsWith('Go ')) return buildShellRestartLoop(exec);
-  if (!version.startsWith('Python 3')) return undefined;
+function buildRestartLoop(exec: string, version: string | undefined): Partial<ProgramCommands> {
+  if (process.platform === 'win32' || version === undefined) return {};
+  if (version.startsWith('Go ')) return { loop: buildShellRestartLoop(exec) };
+  if (!version.startsWith('Python 3')) return {};
 
   const [, python, file] = pythonCommandPattern.exec(exec) ?? [];
-  return python && file ? buildPythonRestartLoop(python, file) : undefined;
+  if (!python || !file) return {};
+  return { loop: buildPythonRestartLoop(python, file), isLoopInterruptible: true };
 }
 
 /** Opens the program in the folder or the archive at a path. */

@@ -40,7 +40,8 @@ interface Descriptors {
   readonly input: number;
   readonly output: number;
   readonly errorFile: number;
-  /** These become the program's descriptors 0 to 3. */
+  readonly interrupts: number;
+  /** These become the program's descriptors 0 to 3, and 4 if it `readsInterrupts`. */
   readonly childDescriptors: number[];
 }
 
@@ -69,22 +70,25 @@ function openBatch(): Descriptors[] {
     input: join(tempFolder.path, `in${number}`),
     output: join(tempFolder.path, `out${number}`),
     errors: join(tempFolder.path, `errors${number}`),
+    interrupts: join(tempFolder.path, `interrupts${number}`),
   }));
-  const pipes = batch.flatMap(({ alive, input, output }) => [alive, input, output]);
+  const pipes = batch.flatMap(({ errors: _plainFile, ...paths }) => Object.values(paths));
   execFileSync('mkfifo', pipes);
 
-  return batch.map(({ alive, input, output, errors }) => ({
+  return batch.map(({ alive, input, output, errors, interrupts }) => ({
     // Opening one end of a named pipe normally blocks until the other end is open. These flags
     // avoid that, and the program's ends then open at once.
     alive: openSync(alive, O_RDWR),
     input: openSync(input, O_RDWR | O_NONBLOCK),
     output: openSync(output, O_RDONLY | O_NONBLOCK),
     errorFile: openSync(errors, 'a+'),
+    interrupts: openSync(interrupts, O_RDWR),
     childDescriptors: [
       openSync(input, 'r'),
       openSync(output, 'w'),
       openSync(errors, 'a'),
       openSync(alive, 'r'),
+      openSync(interrupts, 'r'),
     ],
   }));
 }
@@ -94,21 +98,23 @@ export class NamedPipes implements Pipes {
   private readonly input: number;
   private readonly output: number;
   private readonly errorFile: number;
+  private readonly interrupts: number;
   private readonly child: ChildProcess;
 
-  constructor({ command, folder, env }: LaunchOptions) {
-    const { alive, input, output, errorFile, childDescriptors } = takeDescriptors();
+  constructor({ command, folder, env, readsInterrupts }: LaunchOptions) {
+    const { alive, input, output, errorFile, interrupts, childDescriptors } = takeDescriptors();
     this.alive = alive;
     this.input = input;
     this.output = output;
     this.errorFile = errorFile;
+    this.interrupts = interrupts;
 
     const child = spawn('sh', ['-c', killOnClosePrefix + command], {
       cwd: folder,
       env,
       // The program gets its own process group, which is what `kill -9 0` kills.
       detached: true,
-      stdio: childDescriptors,
+      stdio: readsInterrupts ? childDescriptors : childDescriptors.slice(0, -1),
     });
     this.child = child;
     child.unref();
@@ -160,8 +166,13 @@ export class NamedPipes implements Pipes {
     return bytes.toString('utf8', 0, length);
   }
 
+  interrupt(): void {
+    writeSync(this.interrupts, '!');
+  }
+
   stop(): void {
-    for (const pipe of [this.alive, this.input, this.output, this.errorFile]) closeSync(pipe);
+    const { alive, input, output, errorFile, interrupts } = this;
+    for (const descriptor of [alive, input, output, errorFile, interrupts]) closeSync(descriptor);
   }
 }
 

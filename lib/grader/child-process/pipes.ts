@@ -12,6 +12,8 @@ export interface LaunchOptions {
    * The limits that the command itself sets. They are given here so that messages can name them.
    */
   readonly limits?: SystemLimits;
+  /** Whether the command gets the pipe for `interrupt`, as its descriptor 4. */
+  readonly readsInterrupts?: boolean | undefined;
 }
 
 export interface SystemLimits {
@@ -41,6 +43,8 @@ export interface Pipes {
   countErrorBytes?(): number;
   /** Once the output has ended, returns the signal that ended the program, if that is known. */
   waitForSignal?(): string | undefined;
+  /** Asks a restart loop that `readsInterrupts` to end its program. Windows has no such loop. */
+  interrupt?(): void;
   /** Ends the program, and every process that it has started. */
   stop(): void;
 }

@@ -33,10 +33,12 @@ import {
 export interface ExternalProgram extends LaunchOptions {
   readonly kind: 'program';
   /**
-   * A command that restarts the program cheaply. It replaces `command` after the first crash; see
-   * start-over.ts.
+   * A command that restarts the program cheaply. It replaces `command` after the first crash, or
+   * after the first answer if it `isLoopInterruptible`. See start-over.ts.
    */
   readonly loop?: string;
+  /** Whether the `loop` can be interrupted, and so also serves a node that restarts. */
+  readonly isLoopInterruptible?: boolean | undefined;
   /** The command that compiles the program, if it has to be compiled. */
   readonly build?: string;
   /** Without it, compiling may take any time. */
@@ -62,6 +64,8 @@ export const defaultProcessLimits = {
   secondsPerAnswer: 10,
   secondsInAll: 120,
   secondsForStarts: 300,
+  /** An interrupt takes about a millisecond. Past this limit, we launch the program instead. */
+  secondsToInterrupt: 0.25,
 };
 
 /**
@@ -76,6 +80,9 @@ const privateTimeFactor = 5;
  */
 const minShareForPace = 0.1;
 
+/** A process takes as long to start as a hundred steps, so this many are started early. */
+const spareCount = 4;
+
 export class ProcessNode extends JsonNode {
   override readonly isExternal = true;
   private readonly program: ExternalProgram;
@@ -83,7 +90,7 @@ export class ProcessNode extends JsonNode {
   private readonly connect: typeof spawnWithPipes;
   /** The process of each node, by its ID, and the verifier. */
   private readonly processes = new Map<string, ProgramProcess>();
-  /** A process takes as long to start as a hundred steps, so the next ones are started early. */
+  /** Processes that have had no request yet, the oldest first. */
   private readonly spares: ProgramProcess[];
   private requests = 0;
   private waitedMs = 0;
@@ -108,7 +115,7 @@ export class ProcessNode extends JsonNode {
     this.connect = connect;
     this.program = program;
     this.limits = { ...defaultProcessLimits, ...limits };
-    this.spares = Array.from({ length: 4 }, () => this.startProcess());
+    this.spares = Array.from({ length: spareCount }, () => this.startProcess());
   }
 
   /** The protocol has no way to run a single rule. */
@@ -162,7 +169,7 @@ export class ProcessNode extends JsonNode {
     const request = encodeNodeRequest(nodeRequest);
     try {
       // A node that starts or restarts must remember nothing, so it gets a new process.
-      if (isInit) this.stopProcess(id);
+      if (isInit) this.retireProcess(id);
       const answer = this.askProcess(id, request, isInit);
 
       const shouldVerify = isVerified(this.requests);
@@ -312,15 +319,33 @@ export class ProcessNode extends JsonNode {
 
   private takeSpare(): ProgramProcess {
     // We add a spare before taking the oldest, so the fallback below only satisfies the types.
-    this.spares.push(this.startProcess());
+    if (this.spares.length <= spareCount) this.spares.push(this.startProcess());
     return this.spares.shift() ?? this.startProcess();
   }
 
   private startProcess(): ProgramProcess {
-    const { loop } = this.program;
-    const isRestartLoop = this.crash !== undefined && loop !== undefined;
-    const launch = isRestartLoop ? { ...this.program, command: loop } : this.program;
-    return new ProgramProcess(launch, this.connect, isRestartLoop);
+    const { program, connect } = this;
+    const { loop, isLoopInterruptible } = program;
+
+    // The first starts are plain, so that a program that can't start fails in its own words.
+    const servesRestarts = isLoopInterruptible && this.requests > 0;
+    const needsLoop = servesRestarts || this.crash !== undefined;
+    if (loop === undefined || !needsLoop) return new ProgramProcess(program, connect);
+
+    const launch = { ...program, command: loop, readsInterrupts: isLoopInterruptible };
+    return new ProgramProcess(launch, connect, true);
+  }
+
+  /** Ends a node's process. If its loop can run the program again, that becomes a spare. */
+  private retireProcess(id: string): void {
+    const process = this.processes.get(id);
+    if (!process?.restart(this.limits.secondsToInterrupt)) {
+      this.stopProcess(id);
+      return;
+    }
+
+    this.processes.delete(id);
+    this.spares.push(process);
   }
 
   private stopProcess(name: string): void {

@@ -130,6 +130,22 @@ export class ProgramProcess {
     return !isPipeFull;
   }
 
+  /**
+   * Has the restart loop end the program, and run it again as a new process. Returns false if the
+   * loop doesn't do that within this time.
+   */
+  restart(seconds: number): boolean {
+    if (!this.launch.readsInterrupts) return false;
+    this.pipes.interrupt?.();
+
+    // Whatever the program has printed since its last answer ends with it.
+    const backoff = new Backoff(seconds, this.pipes);
+    while (this.readSome(0) !== 0 && !backoff.isOver()) backoff.pause();
+
+    this.hasAnswered = false;
+    return this.startOver();
+  }
+
   /** Ends the program, and everything that it has started. */
   stop(): void {
     this.pipes.stop();

@@ -1,13 +1,15 @@
-"""Runs a student's node again after each crash, without the cost of starting Python again.
+"""Runs a student's node again after each crash or restart, without starting Python again.
 
 Usage: python3 start-over.py raft.py
 
 Each run is a fork of a parent that never runs the node's code, so nothing carries over. The parent
 imports slow standard modules ahead of time. When a run ends, the parent prints MARK, and waits for
-the grader to send MARK back before it forks again (see start-over.ts).
+the grader to send MARK back before it forks again (see start-over.ts). To restart a node, the
+grader ends the run with a byte on the pipe INTERRUPTS.
 """
 
 import _ast  # Unlike ast, it is built in, and imports nothing.
+import _thread
 import _warnings
 import atexit
 import gc
@@ -16,6 +18,12 @@ import os
 import sys
 
 MARK = b"\x1e"
+
+# The descriptor that named-pipes.ts passes to a loop.
+INTERRUPTS = 4
+
+# The folders that a new process would find empty, as a sandbox's /tmp.
+PRIVATE_FOLDERS = os.environ.pop("RAFT_PRIVATE_FOLDERS", "").split()
 
 # A run exits with this code if it leaves child processes behind. The parent then ends, too, and
 # the grader kills the whole process group.
@@ -81,14 +89,31 @@ def preload_imports(path, visited=()):
             return
 
 
+def count_free_files():
+    """Returns numbers that change if a run leaves a file anywhere in a private folder."""
+    return [os.statvfs(folder).f_ffree for folder in PRIVATE_FOLDERS]
+
+
+def discard_interrupts():
+    """A run may end by itself before it reads its interrupt, which must not end the next run."""
+    os.set_blocking(INTERRUPTS, False)
+    try:
+        os.read(INTERRUPTS, 1)
+    except BlockingIOError:
+        pass
+    os.set_blocking(INTERRUPTS, True)
+
+
 def fork_for_each_run():
     """Forks a child for each run, and waits for it. Returns only in a child."""
+    free_files = count_free_files()
     for child in iter(os.fork, 0):
         _, status = os.waitpid(child, 0)
         if os.WIFSIGNALED(status):
             # The shell names the signal, as it does after a plain start.
             os.kill(os.getpid(), os.WTERMSIG(status))
-        if os.WEXITSTATUS(status) == HAS_CHILDREN:
+        if os.WEXITSTATUS(status) == HAS_CHILDREN or count_free_files() != free_files:
+            # The next run would find what this one has left, so the grader must start over.
             sys.exit()
 
         # Forks share the blocking flag of a descriptor, and asyncio changes it.
@@ -100,6 +125,33 @@ def fork_for_each_run():
         if MARK not in iter(lambda: os.read(0, 1), b""):
             sys.exit()
         os.read(0, 1)  # The end of the mark's line.
+        discard_interrupts()
+
+
+def exit_at_once():
+    """Ends this run, and tells the parent whether it has child processes."""
+    # waitpid throws if there are none.
+    try:
+        os.waitpid(-1, os.WNOHANG)
+    except ChildProcessError:
+        os._exit(0)
+    os._exit(HAS_CHILDREN)
+
+
+def exit_on_interrupt():
+    """Has this run end at the grader's interrupt. As after a kill, no exit handler runs.
+
+    A thread does the waiting, because the node's code could replace the handler of a signal.
+    """
+
+    def wait():
+        os.read(INTERRUPTS, 1)
+        exit_at_once()
+
+    # A stack of the default size would take 8 MB of the node's limit on memory.
+    default_size = _thread.stack_size(256 * 1024)
+    _thread.start_new_thread(wait, ())
+    _thread.stack_size(default_size)
 
 
 def end_run():
@@ -115,13 +167,7 @@ def end_run():
                 each.flush()
             except (OSError, ValueError):
                 pass  # It is closed, or full.
-
-    # waitpid throws if this run has no child processes.
-    try:
-        os.waitpid(-1, os.WNOHANG)
-    except ChildProcessError:
-        os._exit(0)
-    os._exit(HAS_CHILDREN)
+    exit_at_once()
 
 
 sys.argv.pop(0)
@@ -144,6 +190,7 @@ gc.freeze()
 fork_for_each_run()
 
 # From here on, this is a child. It runs the program as if Python had started it.
+exit_on_interrupt()
 main = sys.modules["__main__"] = type(sys)("__main__")
 main.__file__ = program
 main.__builtins__ = __builtins__

@@ -3,6 +3,9 @@
 //
 // When the program ends, the loop prints a marker to standard output. It then skips its input up to
 // a line with the same marker, which process.ts sends, and runs the program again.
+//
+// Python's loop also serves each restart of a node, because starting Python costs more than all the
+// steps of most runs. It forks a new process each time, and can be told to end the running one.
 
 import { join } from 'node:path';
 import { packageRoot } from '../../files/root.ts';
@@ -10,6 +13,12 @@ import { quoteForShell } from '../../terminal/format-command.ts';
 
 /** ASCII's record separator, which JSON never contains. */
 export const restartLoopMarker = '\x1e';
+
+/**
+ * This variable tells Python's loop which folders a new process would find empty, separated by
+ * spaces. Once the program has left a file there, the loop ends instead of running it again.
+ */
+export const privateFoldersVariable = 'RAFT_PRIVATE_FOLDERS';
 
 export const pythonRestartScript = join(packageRoot, 'lib/grader/child-process/start-over.py');
 

@@ -21,7 +21,7 @@ import { copyStandardCache } from './go-cache.ts';
 import { markerVariable } from '../../../../lib/grader/child-process/temporary-folder.ts';
 import { findExecutable, findToolchain } from './toolchain-files.ts';
 
-/** Scripts for a shell. `loop` is like `command`, but restarts the program after a crash. */
+/** Scripts for a shell. `loop` is like `command`, but can run the program again. */
 export interface Scripts {
   readonly command: string;
   readonly loop?: string;
