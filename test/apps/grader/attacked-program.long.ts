@@ -1,18 +1,20 @@
 // The attacks of an instructor's own chapter bind a program, which is graded as a process.
 
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import test from 'tape';
-import { packageRoot } from '../../../lib/files/root.ts';
-import { runCliIn } from '../cli/short-gradings.ts';
+import { buildSubmittedFromText } from '../../../apps/grader/intake/imports.ts';
+import { judgeJob } from '../../../apps/grader/jobs/judge-job.ts';
+import { loadOwnChapter } from '../../../apps/own-chapter/load.ts';
+import { needsPython3 } from '../../capabilities.ts';
+import { pythonWith } from '../../plain/python.ts';
+import { bypassPythonWrapper } from './environment.ts';
+import { playOnly } from './few-runs.ts';
 import { createFolderWith } from './handed-in.ts';
 
-const voting = 'chapters/03-voting/voting.ts';
-
-/** Chapter 3 with a field `timeouts`, which no check reads. Only the attacks test it. */
-const writeRules = (step: number, api: string, chapter3: string) => `
-import { nodeFromRules, rulesFor } from '${api}';
-import { voting } from '${chapter3}';
+/** Chapter 1 with a field `timeouts`, which no check reads. Only the attacks test it. */
+const writeExercise = (step: number) => `
+import { nodeFromRules, rulesFor } from 'raft-notebook';
+import { roles } from 'raft-notebook/chapters/01-roles/roles.ts';
 
 const { rule } = rulesFor();
 
@@ -24,24 +26,17 @@ export const countTimeout = rule({
 });
 
 export const counting = nodeFromRules({
-  init: (id, peers) => ({ ...voting.init(id, peers), timeouts: 0 }),
-  rules: [countTimeout, ...voting.rules],
+  init: (id, peers) => ({ ...roles.init(id, peers), timeouts: 0 }),
+  rules: [countTimeout, ...roles.rules],
 });
 `;
 
-const writeExercise = (step: number) =>
-  writeRules(step, 'raft-notebook', `raft-notebook/${voting}`);
-
-function writeProgram(step: number): string {
-  const urlOf = (file: string) => pathToFileURL(join(packageRoot, file)).href;
-  return `${writeRules(step, urlOf('apps/api/node.ts'), urlOf(voting))}
-import { createInterface } from 'node:readline';
-for await (const line of createInterface({ input: process.stdin })) {
-  const { init, step } = JSON.parse(line);
-  const { state, effects } = init ? { state: counting.init(init.id, init.peers) } : counting.step(step.state, step.event);
-  console.log(JSON.stringify({ state, effects }));
-}`;
-}
+/** The same node in Python. */
+const writeProgram = (step: number) =>
+  pythonWith('starters/python/node.py', [
+    ['"role": "follower"', '$&, "timeouts": 0'],
+    ['effects = []', `$&\n    if event["type"] == "ElectionTimeout": me["timeouts"] += ${step}`],
+  ]);
 
 const definition = `
 import { beaten, chapterAfter } from 'raft-notebook';
@@ -54,7 +49,7 @@ const expectCount = (count) => (run) => {
 };
 const attack = { rule: 'count-timeout', nodes, targets: ['A'] };
 
-export default chapterAfter(3, {
+export default chapterAfter(1, {
   title: 'Counting',
   node: counting,
   hints: { 'count-timeout': ['What?', 'Count.', 'Add 1.'] },
@@ -70,24 +65,24 @@ export default chapterAfter(3, {
 });
 `;
 
-test('a program loses the attacks that its exercise loses, except from a prepared state', (t) => {
-  const folder = createFolderWith({
+test('a program loses all attacks but those from a prepared state', needsPython3, async (t) => {
+  playOnly(t, '01-roles');
+  bypassPythonWrapper(t);
+  const course = createFolderWith({
     '21-counting/chapter.ts': definition,
     '21-counting/counting.ts': writeExercise(1),
-    'faulty.ts': writeExercise(2),
-    'faulty/node.mjs': writeProgram(2),
-    'correct/node.mjs': writeProgram(1),
   });
-  function listLostAttacks(...args: string[]) {
-    const flags = ['--chapter', './21-counting', '--skip-types', '--format', 'tap'];
-    const { stdout } = runCliIn(folder, ['grade', ...args, ...flags]);
-    t.match(stdout, /^ *ok .*Is safe/m);
-    // Finds `a first timeout` in `not ok 7 - Counting: Survives a first timeout`.
-    return [...stdout.matchAll(/^ *not ok .*Survives (a \w+ timeout)/gm)].map(([, name]) => name);
+  const chapter = loadOwnChapter(join(course, '21-counting'));
+  async function listFailedTests(submitted) {
+    const job = { kind: 'runs', chapter: chapter.name, chapterFolder: chapter.folder, seed: 1 };
+    const { results } = await judgeJob({ ...job, submitted, waived: [] });
+    return results.filter(({ status }) => status !== 'passed').map(({ id }) => id);
   }
+  const first = '21-counting/survives-a-first-timeout';
+  const later = '21-counting/survives-a-later-timeout';
 
-  t.deepEqual(listLostAttacks('faulty.ts'), ['a first timeout', 'a later timeout']);
-  t.deepEqual(listLostAttacks('faulty', '--exec', 'node node.mjs'), ['a first timeout']);
-  t.deepEqual(listLostAttacks('correct', '--exec', 'node node.mjs'), []);
-  t.end();
+  const faultyExercise = buildSubmittedFromText(chapter, writeExercise(2));
+  t.deepEqual(await listFailedTests(faultyExercise), [first, later]);
+  t.deepEqual(await listFailedTests(writeProgram(2)), [first]);
+  t.deepEqual(await listFailedTests(writeProgram(1)), []);
 });

@@ -1,7 +1,7 @@
 // `gradeSubmission` gives jobs to workers, to check a submission's types and to run its tests, and
-// turns their answers into a report. Most tests here fake those answers. A job that exceeds a limit
+// turns their answers into a report. These tests fake those answers. A job that exceeds a limit
 // on wall-clock time may only have met a busy machine, so it is repeated alone (`isAlone`). If
-// that times out, too, a third job runs our starter.
+// that times out, too, a third job runs our starter, as submission/starter.long.ts shows.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -11,16 +11,13 @@ import { loadCourse } from '../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../apps/grader/grade.ts';
 import { NotRunError } from '../../../apps/grader/intake/items.ts';
 import { openSubmissionAtPath } from '../../../apps/grader/submission/submissions.ts';
-import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { computeExerciseStatus } from '../../../lib/grader/exercise-status.ts';
 import { validatePointsManifest } from '../../../lib/grader/report/manifest.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import { buildPassingResult } from '../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../lib/grader/score/score.ts';
-import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../support.ts';
 import { createFolderWith } from './handed-in.ts';
-import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const allPassed = listGradedTests(roles).map((each) => buildPassingResult(roles, each));
@@ -31,7 +28,6 @@ const passedButTooSlow = { results: allPassed.map((each) => ({ ...each, wasTooSl
 const timedOut = { stopped: 'grading timed out', wasTooSlow: true };
 const outOfMemory = { stopped: 'grading ran out of memory' };
 
-/** A node whose `step` never returns. That matters only if a job is really run. */
 const loopingNode = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
 export function step() { for (;;); }`;
 
@@ -77,24 +73,6 @@ test('if the grader fails on our starter, the timeout does not become a grade', 
   const error = await gradeWith(answerJob).catch((thrown) => thrown);
 
   t.equal(error.message, 'a bug of ours');
-});
-
-longTest('if our starter is on time in the sandbox, a timeout costs the points', async (t) => {
-  // The clock stands still, so the starter can't be late.
-  fakeClock(t);
-  const starterResults = [];
-  const answerJob = async (job) => {
-    if (isStudentsJob(job)) return timedOut;
-    starterResults.push(await runGradingJob(job));
-    return starterResults[0];
-  };
-
-  const { tests } = await gradeWith(answerJob);
-
-  t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('timed out')));
-  t.equal(starterResults.length, 1);
-  // "In step 1, A is a follower, but A has no election timer running."
-  t.match(starterResults[0].results[0].verdict, /^In step 1,/, 'the starter takes steps');
 });
 
 test('a type error is noted on one test, and costs no points', async (t) => {

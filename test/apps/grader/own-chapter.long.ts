@@ -12,8 +12,9 @@ import { openSubmissionAtPath } from '../../../apps/grader/submission/submission
 import { loadOwnChapter } from '../../../apps/own-chapter/load.ts';
 import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { readBlank } from '../../../lib/chapter/own-chapter.ts';
-import { withShortGradings } from '../cli/short-gradings.ts';
+import { playOnly } from './few-runs.ts';
 import { createFolderWith } from './handed-in.ts';
+import { messageOf } from './message-of.ts';
 import { witnessFiles, witnessSolution } from './witness.ts';
 
 function createCourse(files = {}) {
@@ -21,15 +22,17 @@ function createCourse(files = {}) {
   return { folder, chapter: loadOwnChapter(join(folder, '21-witness')) };
 }
 
-const messageOf = (promise: Promise<unknown>) =>
-  promise.then(
-    () => 'no error',
-    (error) => String(error.message),
-  );
-
 async function openProgram(path: string, chapter) {
   const { exercises } = await openSubmissionAtPath(path, { chapters: [chapter] });
   return exercises.get(chapter)!.submitted;
+}
+
+/** Does a job of this kind on the ada.ts in a course with these files. */
+async function runJobOnAda(kind: string, files) {
+  const { folder, chapter } = createCourse(files);
+  const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
+  const job = { kind, chapter: chapter.name, chapterFolder: chapter.folder, submitted };
+  return runGradingJob({ ...job, seed: 1, waived: [], skipsSandbox: true });
 }
 
 test('by default, each test is worth 5, hidden ones too, and safety as much as the rest', async (t) => {
@@ -92,17 +95,13 @@ test('a submission may import the chapters up to the base, but not the solution'
 });
 
 test("the type check finds a student's error, and none in the solution", async (t) => {
-  const check = async (text: string) => {
-    const { folder, chapter } = createCourse({ 'ada.ts': text });
-    const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
-    const job = { chapter: chapter.name, chapterFolder: chapter.folder, submitted, seed: 1 };
-    const settings = { runs: undefined, suite: undefined, waived: [], skipsSandbox: false };
-    const result = await runGradingJob({ kind: 'types', ...job, ...settings });
-    return 'mistakes' in result ? result.mistakes.length : result;
-  };
+  const withTypo = witnessSolution.replace('me.id', 'me.nickname');
 
-  t.equal(await check(witnessSolution), 0);
-  t.equal(await check(witnessSolution.replace('me.id', 'me.nickname')), 1);
+  const ofSolution = await runJobOnAda('types', { 'ada.ts': witnessSolution });
+  const ofTypo = await runJobOnAda('types', { 'ada.ts': withTypo });
+
+  t.deepEqual(ofSolution, { mistakes: [] });
+  t.equal(ofTypo.mistakes.length, 1);
 });
 
 test('the debugger loads an unfinished exercise, and can step it', async (t) => {
@@ -124,15 +123,17 @@ test("the sandbox for other languages hides the chapter's folder", (t) => {
 });
 
 test("the API grades by a chapter's path", async (t) => {
+  playOnly(t, '07-prevote');
   const path = join(createCourse().folder, '21-witness');
 
-  const { ok, tests } = await withShortGradings(async () => grade(solution(path), path));
+  const { ok, tests } = await grade(solution(path), path);
 
   t.ok(ok);
   t.deepEqual(new Set(tests.map(({ chapter }) => chapter)), new Set(['21-witness']));
 });
 
 test("an exception in the chapter's check, goal, or attack gives no grade", async (t) => {
+  playOnly(t, '07-prevote');
   const bug = 'JSON.parse("null").oops;';
   const unsafeWitness = witnessSolution.replace("me.id === 'W'", 'false');
   for (const [kind, line, buggy, exercise = witnessSolution] of [
@@ -141,17 +142,9 @@ test("an exception in the chapter's check, goal, or attack gives no grade", asyn
     ['goal, with an unsafe node', 'run.heal();', bug, unsafeWitness],
     ['attack', "run.timeout('W');", bug],
   ] as const) {
-    const { folder, chapter } = createCourse({
-      ...witnessFiles((text) => text.replace(line, buggy)),
-      'ada.ts': exercise,
-    });
-    const submitted = await openProgram(join(folder, 'ada.ts'), chapter);
-    const job = { chapter: chapter.name, chapterFolder: chapter.folder, submitted, seed: 1 };
-    const settings = { runs: undefined, suite: undefined, waived: [], skipsSandbox: true };
+    const chapterFiles = witnessFiles((text) => text.replace(line, buggy));
 
-    const result = await withShortGradings(() =>
-      runGradingJob({ kind: 'runs', ...job, ...settings }),
-    );
+    const result = await runJobOnAda('runs', { ...chapterFiles, 'ada.ts': exercise });
 
     const failure = 'failed' in result ? result.failed : 'a grade';
     t.match(failure, /^21-witness.chapter\.ts:\d+: The chapter's own code throws/, kind);

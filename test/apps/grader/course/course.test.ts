@@ -19,8 +19,9 @@ import { runSuite } from '../../../../lib/grader/suite.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { gradeBriefly } from '../../cli/short-gradings.ts';
+import { gradeInProcess } from '../../cli/in-process.ts';
 import { chapterNamed } from '../../../support.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -63,6 +64,7 @@ test('a points.json that lists no attack gets no warning, but one that lists onl
 });
 
 longTest("a course's test that has the name of an attack's test replaces it", async (t) => {
+  playOnly(t, roles.name);
   const folder = createFolderWith({
     'points.json': '{ "01-roles": { "safety": 1, "survives-a-cluster-without-a-leader": 2 } }',
     '01-roles/course.ts': suiteFor(
@@ -71,9 +73,17 @@ longTest("a course's test that has the name of an attack's test replaces it", as
     ),
     'exercise.ts': solutionText(roles),
   });
-  const flags = ['--chapter', '1', '--skip-types', '--course', folder];
+  const flags = [
+    '--chapter',
+    '1',
+    '--skip-types',
+    '--course',
+    folder,
+    '--runs',
+    join(folder, 'runs'),
+  ];
 
-  const { text } = await gradeBriefly(join(folder, 'exercise.ts'), ...flags);
+  const { text } = await gradeInProcess(join(folder, 'exercise.ts'), ...flags);
 
   t.match(text, /^3 of 3 points: 12 passed, 0 failed/m);
 });
@@ -403,6 +413,7 @@ test('cluster.json and a trace can be read after an editor on Windows has saved 
 });
 
 longTest("grading a class reports a course's tests, but reveals no hidden one", async (t) => {
+  playOnly(t, roles.name, 'leader-crashes');
   const testForOneLeader = (title) =>
     `test('${title}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
   const solution = solutionText(roles);
@@ -421,7 +432,7 @@ longTest("grading a class reports a course's tests, but reveals no hidden one", 
   const out = join(folder, 'graded');
   const readResult = (name) => readFileSync(join(out, name), 'utf8');
 
-  await gradeBriefly(
+  await gradeInProcess(
     join(folder, 'all.zip'),
     ...['--all', '--chapter', '1', '--skip-types'],
     ...['--course', folder, '--format', 'gradescope', '--out', out],

@@ -2,25 +2,15 @@
 // its points, and asks the teacher to check nothing about them. Its column `problem` names the
 // mistake, not a test that only needs `safety`.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'tape';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
 import { chapterNamed } from '../../../support.ts';
-// Attacks are played in full even in a short grading, and only their points are the subject here.
-import { gradeBriefly } from '../../cli/short-gradings.ts';
-import { createFolderWith } from '../handed-in.ts';
-
-/** Grades a class, and returns what is printed, and summary.csv. */
-async function gradeClass(chapter, files) {
-  const out = createFolderWith({});
-  const flags = ['--all', '--chapter', chapter, '--seed', '1', '--skip-types', '--out', out];
-  const { text } = await gradeBriefly(createFolderWith(files), ...flags);
-  return { text, summary: readFileSync(join(out, 'summary.csv'), 'utf8') };
-}
+import { playOnly } from '../few-runs.ts';
+import { gradeClass } from '../grade-class.ts';
 
 test('an unsafe exercise earns less if it hides its rules, and has the same problem', async (t) => {
+  playOnly(t, '03-voting');
   // Both submissions count a repeated vote twice, which is unsafe. `hidden` exports only `init` and
   // `step`, so the grader can't attack its rules one by one.
   const open = writeExercise(
@@ -30,7 +20,9 @@ test('an unsafe exercise earns less if it hides its rules, and has the same prob
   const hidden = `${open.replace('export const voting', 'const voting')}
     export default { init: voting.init, step: voting.step };`;
 
-  const { text, summary } = await gradeClass('3', { 'open.ts': open, 'hidden.ts': hidden });
+  const files = { 'open.ts': open, 'hidden.ts': hidden };
+  const { text, read } = await gradeClass(files, ['--chapter', '3']);
+  const summary = read('summary.csv');
 
   // Both earn 3 points for the first goal, and `open` 10 more for the attacks that it survives.
   // '"hidden",3,30,1,14,"In step 5, …'
@@ -41,6 +33,7 @@ test('an unsafe exercise earns less if it hides its rules, and has the same prob
 });
 
 test('an exercise that is only slow loses points, and its problem is an attack', async (t) => {
+  playOnly(t, '05-conflict-backoff');
   // The code for each rule's todos. The follower gives no useful hint about a conflict, and the
   // leader backs up one entry at a time. That is safe, but slow.
   const slow = writeExercise(chapterNamed('05-conflict-backoff'), {
@@ -55,8 +48,11 @@ test('an exercise that is only slow loses points, and its problem is an attack',
     ],
   });
 
-  const { summary } = await gradeClass('5', { 'slow.ts': slow });
+  const { read } = await gradeClass({ 'slow.ts': slow }, ['--chapter', '5']);
 
   // It loses four of the six attacks, which are worth 3, 3, 3, and 2 points.
-  t.match(summary, /^"slow",29,40,\d+,\d+,"The rule check-consistency loses the attack/m);
+  t.match(
+    read('summary.csv'),
+    /^"slow",29,40,\d+,\d+,"The rule check-consistency loses the attack/m,
+  );
 });

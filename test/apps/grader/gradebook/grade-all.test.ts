@@ -4,11 +4,12 @@ import fs, { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.ts';
-import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { longTest } from '../../../tiers.ts';
-import { gradeBriefly } from '../../cli/short-gradings.ts';
+import { gradeInProcess } from '../../cli/in-process.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
+import { createStubWorkers } from '../../cli/stub-workers.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { mockFs } from '../../../mock-fs.ts';
 
@@ -24,9 +25,8 @@ function createClass(files = { 'ada.ts': code }) {
   const download = createFolderWith(files);
   const out = join(createFolderWith({}), 'graded');
   const grade = async ({ run = () => failWith('Wrong.'), flags = [], from = download } = {}) => {
-    const workers = Object.assign(new Workers(0), { run: async (job) => run(job) });
     const args = [from, '--all', '--chapter', '1', '--skip-types', '--out', out, ...flags];
-    return (await gradeWithArguments(args, workers)).text;
+    return (await gradeWithArguments(args, createStubWorkers(run))).text;
   };
   return { grade, out, readRows: () => new ResultsFolder(out, 'text').earlierRows };
 }
@@ -155,6 +155,7 @@ test('a verdict that ends in a colon gets a period in the summary', async (t) =>
 });
 
 longTest('continuing regrades after a change to a file that a test reads', async (t) => {
+  playOnly(t, '01-roles');
   const course = createFolderWith({
     'points.json': JSON.stringify({ '01-roles': { safety: 1, own: 5 } }),
     'role.txt': 'follower',
@@ -173,7 +174,7 @@ longTest('continuing regrades after a change to a file that a test reads', async
   const download = createFolderWith({ 'ada.ts': solution });
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types', '--course', course];
   const grade = async () =>
-    (await gradeBriefly(download, ...flags, '--out', join(course, 'graded'))).text;
+    (await gradeInProcess(download, ...flags, '--out', join(course, 'graded'))).text;
   await grade();
   const [{ filesRead }] = new ResultsFolder(join(course, 'graded'), 'text').earlierRows;
   t.deepEqual(Object.keys(filesRead), ['role.txt'], "the grader's own files are left out");
@@ -187,10 +188,9 @@ longTest('continuing regrades after a change to a file that a test reads', async
 
 test('a teacher who forgets `--chapter` is told that the grades are for all chapters', async (t) => {
   const download = createFolderWith({ 'ada/01-roles/exercise.ts': code });
-  const run = async () => failWith('Right.', { status: 'passed' });
   const grade = async (...flags) => {
     const args = [download, '--all', '--skip-types', '--out', createFolderWith({}), ...flags];
-    return (await gradeWithArguments(args, Object.assign(new Workers(0), { run }))).text;
+    return (await gradeWithArguments(args, createStubWorkers())).text;
   };
 
   t.match(await grade(), /Please check:\n.*for all chapters.* with `--chapter 01-roles` before/);

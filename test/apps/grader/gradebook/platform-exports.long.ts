@@ -7,12 +7,19 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { unzip } from '../../../../apps/grader/intake/zip.ts';
-import { solutionText } from '../../cli/solutions.ts';
-import { gradeBriefly } from '../../cli/short-gradings.ts';
-import { chapterNamed } from '../../../support.ts';
+import { runGradingJob } from '../../../../apps/grader/jobs/worker.ts';
+import { answerJob, createStubWorkers, readSubmittedText } from '../../cli/stub-workers.ts';
+import { gradeClass } from '../grade-class.ts';
 import { createFolderWith } from '../handed-in.ts';
 
-const solution = solutionText(chapterNamed('01-roles'));
+const solution = 'export const node = nodeFromRules();';
+
+/** Only a file that is neither `solution` nor empty is really run. */
+const workers = createStubWorkers((job) => {
+  const text = readSubmittedText(job);
+  if (text === solution) return answerJob(job);
+  return text === '' ? { stopped: 'the file is empty' } : runGradingJob(job);
+});
 
 /** A results folder in which an earlier grading has left a file for Moodle. */
 const createUsedResultsFolder = () =>
@@ -20,15 +27,9 @@ const createUsedResultsFolder = () =>
 
 /** Grades a download with these files. Returns the printed `text`, and access to the results. */
 async function gradeDownload(files, out = createUsedResultsFolder()) {
-  const flags = ['--all', '--chapter', '1', '--skip-types', '--continue', '--out', out];
-  const { text, isIncomplete } = await gradeBriefly(createFolderWith(files), ...flags);
-
   return {
-    text,
-    isIncomplete,
-    out,
+    ...(await gradeClass(files, ['--chapter', '1', '--continue'], { workers, out })),
     has: (name) => existsSync(join(out, name)),
-    read: (name) => readFileSync(join(out, name), 'utf8'),
     async listZip(name) {
       const { folder } = await unzip(name, readFileSync(join(out, name)), 100);
       return folder.items();

@@ -2,22 +2,19 @@
 // submission is "listed" there if it doesn't load, is for another chapter, copies our solution, or
 // leaves doubt about whose work it is. Being listed doesn't change its points.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'tape';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { solutionText } from '../../cli/solutions.ts';
+import { playOnly } from '../few-runs.ts';
+import { gradeClass } from '../grade-class.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 /** Grades a class, and splits the output at "Please check". `read` reads a file of the results. */
-async function gradeClass(chapter, files) {
-  const out = createFolderWith({});
-  const flags = ['--all', '--chapter', chapter, '--seed', '1', '--skip-types', '--out', out];
-  const { text } = await gradeBriefly(createFolderWith(files), ...flags);
+async function reviewClass(chapter, files) {
+  const { text, read } = await gradeClass(files, ['--chapter', chapter]);
   const [table, toCheck = ''] = text.split('Please check:');
-  return { table, toCheck, read: (name) => readFileSync(join(out, name), 'utf8') };
+  return { table, toCheck, read };
 }
 
 test('a file that does not load is listed, whatever the reason', async (t) => {
@@ -29,7 +26,7 @@ test('a file that does not load is listed, whatever the reason', async (t) => {
     'empty.ts': '',
   };
 
-  const { table, toCheck } = await gradeClass('1', files);
+  const { table, toCheck } = await reviewClass('1', files);
 
   for (const file of Object.keys(files)) t.ok(toCheck.includes(`${file} cannot be loaded: `), file);
   t.equal(table.match(/ 0 \/ 20 /g).length, 5, 'all five get 0 points');
@@ -38,7 +35,7 @@ test('a file that does not load is listed, whatever the reason', async (t) => {
 test("another chapter's file is listed, and its student is told", async (t) => {
   const chapter2Exercise = readPackageFile('chapters/02-terms/exercise.ts');
 
-  const { table, toCheck, read } = await gradeClass('3', {
+  const { table, toCheck, read } = await reviewClass('3', {
     'ada.ts': chapter2Exercise,
     'bob.ts': readPackageFile('chapters/04-replication/exercise.ts'),
     // Once its node has another name, the file is no longer recognized as chapter 2's.
@@ -59,14 +56,16 @@ test("another chapter's file is listed, and its student is told", async (t) => {
 });
 
 test("an earlier chapter's solution gets the notice once, and no run to debug", async (t) => {
-  const { read } = await gradeClass('4', { 'ada.ts': solutionText(chapterNamed('03-voting')) });
+  const { read } = await reviewClass('4', { 'ada.ts': solutionText(chapterNamed('03-voting')) });
 
   t.equal(read('ada.txt').match(/belongs to chapter 3/g).length, 1);
   t.doesNotMatch(read('ada.txt'), /See this run|Place:|because the safety test/);
 });
 
 test("another chapter's node is listed, but is graded like any other", async (t) => {
-  const { table, toCheck, read } = await gradeClass('7', {
+  playOnly(t, '07-prevote', 'quiet-return');
+
+  const { table, toCheck, read } = await reviewClass('7', {
     'ada.ts': solutionText(chapterNamed('06-partitions')),
   });
 
@@ -77,7 +76,9 @@ test("another chapter's node is listed, but is graded like any other", async (t)
 });
 
 test('a copy of our solution is listed, but an unfinished exercise is not', async (t) => {
-  const { table, toCheck, read } = await gradeClass('1', {
+  playOnly(t, '01-roles');
+
+  const { table, toCheck, read } = await reviewClass('1', {
     'ada.ts': readPackageFile('chapters/01-roles/roles.ts'),
     'bob.ts': readPackageFile('chapters/01-roles/exercise.ts'),
   });
@@ -91,12 +92,11 @@ test('a copy of our solution is listed, but an unfinished exercise is not', asyn
 
 test('a file that is named like a student from Canvas is listed, and gets its own row', async (t) => {
   // Neither file loads, so both get 0 points.
-  const fromCanvas = createFolderWith({ 'leeada_4012_90013_exercise.ts': 'const (' });
+  const fromCanvas = { 'leeada_4012_90013_exercise.ts': 'const (' };
   const fromMail = createFolderWith({ 'Lee, Ada.ts': 'const (' });
-  const flags = ['--all', '--chapter', '1', '--skip-types', '--out', createFolderWith({})];
 
-  const { text } = await gradeBriefly(fromCanvas, fromMail, ...flags);
+  const { text, points } = await gradeClass(fromCanvas, [fromMail, '--chapter', '1']);
 
   t.match(text, /matches the name of the student who submitted leeada_4012/);
-  t.equal(text.match(/ 0 \/ 20 /g).length, 2, 'the table has two rows');
+  t.deepEqual(points, [0, 0], 'there are two rows');
 });

@@ -7,10 +7,11 @@ import { readMergedSolution } from '../../../../apps/generate/exercises/exercise
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import type { GradingJob } from '../../../../apps/grader/jobs/job.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
+import { needsPython3 } from '../../../capabilities.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
-import { withShortGradings } from '../../cli/short-gradings.ts';
+import { bypassPythonWrapper } from '../environment.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 const roles = chapterNamed('01-roles');
@@ -31,8 +32,8 @@ async function gradeWithCourse(submitted: GradingJob['submitted'], hidden = ['01
   const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [], tellsCrash: true };
   const interimMessages = [];
 
-  const { results } = await withShortGradings(() =>
-    judgeJob({ ...job, submitted, suite, hidden }, (message) => interimMessages.push(message)),
+  const { results } = await judgeJob({ ...job, submitted, suite, hidden }, (message) =>
+    interimMessages.push(message),
   );
 
   // The results of the course's tests come last.
@@ -41,15 +42,15 @@ async function gradeWithCourse(submitted: GradingJob['submitted'], hidden = ['01
   return { secret, open, visibleText, interimMessages };
 }
 
-const needsPython = { skip: !isCommandInstalled('python3') };
-
 /** Our Python starter, which solves chapter 1, with a statement inserted before `anchor`. */
 const insertIntoStarter = (statement: string, anchor: string) =>
   pythonWith('starters/python/node.py', [[anchor, `    ${statement}\n${anchor}`]]);
 const endOfInit = '    return {"id": id';
 const endOfStep = '    return effects';
 
-test('a program that cannot start in one test passes the next', needsPython, async (t) => {
+test('a program that cannot start in one test passes the next', needsPython3, async (t) => {
+  playOnly(t, roles.name);
+  bypassPythonWrapper(t);
   const program = insertIntoStarter('assert "SECRET" not in peers, peers', endOfInit);
 
   const { secret, open, visibleText } = await gradeWithCourse(program);
@@ -62,7 +63,9 @@ test('a program that cannot start in one test passes the next', needsPython, asy
   t.equal(withNothingHidden.open.status, 'passed', 'also if both tests are visible');
 });
 
-test('what a program prints in a hidden test is in no other result', needsPython, async (t) => {
+test('what a program prints in a hidden test is in no other result', needsPython3, async (t) => {
+  playOnly(t, roles.name);
+  bypassPythonWrapper(t);
   // It prints its state in `secret`, and exits in `open`. A crash's result quotes what was printed.
   const statement = 'sys.exit(1) if "Y" in state["peers"] else print(state, file=sys.stderr)';
   const program = insertIntoStarter(statement, endOfStep);
@@ -73,7 +76,9 @@ test('what a program prints in a hidden test is in no other result', needsPython
   t.doesNotMatch(visibleText, /SECRET/);
 });
 
-test('a crash in a hidden test is not reported in an interim message', needsPython, async (t) => {
+test('a crash in a hidden test is not reported in an interim message', needsPython3, async (t) => {
+  playOnly(t, roles.name);
+  bypassPythonWrapper(t);
   const program = insertIntoStarter('assert "SECRET" not in state["peers"]', endOfStep);
 
   const { secret, interimMessages } = await gradeWithCourse(program);
@@ -83,6 +88,7 @@ test('a crash in a hidden test is not reported in an interim message', needsPyth
 });
 
 test('a node that runs out of memory in a hidden test still passes a visible one', async (t) => {
+  playOnly(t, roles.name);
   // This is the solution, except that it allocates 100 MB when it starts an election in `secret`.
   const text = readMergedSolution(roles).replace(
     "me.role = 'candidate';",
@@ -95,6 +101,7 @@ test('a node that runs out of memory in a hidden test still passes a visible one
 });
 
 test('a violation in a hidden test fails safety, which names only the check', async (t) => {
+  playOnly(t, '03-voting');
   const voting = chapterNamed('03-voting');
   // The node forgets its vote only in a cluster with SECRET, which none of our own runs has.
   const text = readMergedSolution(voting).replace(
@@ -112,8 +119,7 @@ test('a violation in a hidden test fails safety, which names only the check', as
   const suite = join(createFolderWith({ 'course.ts': twoVotes }), 'course.ts');
   const submitted = buildSubmittedFromText(voting, text);
   const job = { kind: 'runs', chapter: voting.name, seed: 1, waived: [], submitted, suite };
-  const gradeHiding = async (hidden) =>
-    (await withShortGradings(() => judgeJob({ ...job, hidden }))).results;
+  const gradeHiding = async (hidden) => (await judgeJob({ ...job, hidden })).results;
   const safetyIn = (results) => results.find(({ id }) => id === '03-voting/safety');
 
   const results = await gradeHiding(['03-voting/two-rivals']);

@@ -9,11 +9,12 @@ import { gradeSubmission } from '../../../../apps/grader/grade.ts';
 import { runGradingJob } from '../../../../apps/grader/jobs/worker.ts';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
-import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
-import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
+import { answerJob } from '../../cli/stub-workers.ts';
+import { bypassPythonWrapper } from '../environment.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { mockFs } from '../../../mock-fs.ts';
 
@@ -28,9 +29,8 @@ async function grade(commands, files = {}) {
 
   let attempts = 0;
   async function run(job) {
-    if (job.submitted !== submitted) {
-      return { results: listGradedTests(elect).map((each) => buildPassingResult(elect, each)) };
-    }
+    if (job.submitted !== submitted) return answerJob(job);
+
     attempts++;
     // Only what can be cloned arrives from a thread.
     return structuredClone(await runGradingJob(job));
@@ -50,6 +50,8 @@ function fakeFreeMegabytes(t, megabytes) {
 }
 
 test('a correct program that is killed once in a step keeps its points', needsLinux, async (t) => {
+  playOnly(t, elect.name);
+  bypassPythonWrapper(t);
   const loop = 'for line in sys.stdin:\n';
   const killOnce = `    if '"step"' in line and os.path.exists("first"): os.rename("first", "done"); os.kill(os.getpid(), 9)\n`;
   const source = readPackageFile('test/cases/capstone/correct.py').replace(

@@ -1,17 +1,17 @@
 // `openNode` takes a command from a path to a running node, in any language.
 
-import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { join } from 'node:path';
 import test from 'tape';
 import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-program.ts';
 import { openNode } from '../../../../apps/grader/submission/open-node.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
+import { needsPython3 } from '../../../capabilities.ts';
 import { chapterNamed } from '../../../support.ts';
+import { bypassPythonWrapper, installTools, setVariables } from '../environment.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 
-const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
 const [elect] = milestones;
 const voting = chapterNamed('03-voting');
 const starters = Object.fromEntries(readCapstoneStarters());
@@ -36,15 +36,6 @@ for line in sys.stdin:
     print(json.dumps({"state": state, "effects": None}), flush=True)
 `;
 
-function setVariable(t, name: string, value: string): void {
-  const before = process.env[name];
-  process.env[name] = value;
-  t.teardown(() => {
-    if (before === undefined) delete process.env[name];
-    else process.env[name] = before;
-  });
-}
-
 async function findLanguage(options): Promise<string> {
   await using opened = await openNode({ assignment: elect, allowUnsandboxed: true, ...options });
   return opened.node.init('A', ['B']).language;
@@ -57,10 +48,9 @@ const tryOpening = (options): Promise<string> =>
     throw error;
   });
 
-test("without a sandbox, only the project's own program runs", needsPython, async (t) => {
-  const tools = createFolderWith({});
-  writeFileSync(join(tools, 'bwrap'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
-  setVariable(t, 'PATH', `${tools}${delimiter}${process.env.PATH}`);
+test("without a sandbox, only the project's own program runs", needsPython3, async (t) => {
+  bypassPythonWrapper(t);
+  installTools(t, { bwrap: 'exit 1' });
   const home = createFolderWith({
     'mine/capstone/raft.py': python,
     'mine/download.zip': await zipFiles({ 'raft.py': python }),
@@ -79,16 +69,21 @@ test("without a sandbox, only the project's own program runs", needsPython, asyn
   t.equal(await open('mine-too', true), 'Python');
 });
 
-test('a Raft in Python plays a chapter, also beside the blank starters', needsPython, async (t) => {
-  const folder = createFolderWith({ ...starters, 'raft.py': python });
-  const archive = join(createFolderWith({}), 'work.zip');
-  writeFileSync(archive, await zipFiles({ 'node.py': python }));
+test(
+  'a Raft in Python plays a chapter, also beside the blank starters',
+  needsPython3,
+  async (t) => {
+    bypassPythonWrapper(t);
+    const folder = createFolderWith({ ...starters, 'raft.py': python });
+    const archive = join(createFolderWith({}), 'work.zip');
+    writeFileSync(archive, await zipFiles({ 'node.py': python }));
 
-  for (const path of [folder, join(folder, 'raft.py'), archive]) {
-    t.equal(await findLanguage({ path, assignment: voting }), 'Python');
-  }
-  t.equal(await findLanguage({ path: archive, exec: 'python3 node.py' }), 'Python');
-});
+    for (const path of [folder, join(folder, 'raft.py'), archive]) {
+      t.equal(await findLanguage({ path, assignment: voting }), 'Python');
+    }
+    t.equal(await findLanguage({ path: archive, exec: 'python3 node.py' }), 'Python');
+  },
+);
 
 test('a chapter prefers its exercise to a capstone in the same folder', async (t) => {
   const path = createFolderWith({ '03-voting/exercise.ts': script, 'capstone/raft.py': python });
@@ -96,7 +91,8 @@ test('a chapter prefers its exercise to a capstone in the same folder', async (t
   t.equal(await findLanguage({ path, assignment: voting }), 'TypeScript');
 });
 
-test('in the project, the language that was saved last counts', needsPython, async (t) => {
+test('in the project, the language that was saved last counts', needsPython3, async (t) => {
+  bypassPythonWrapper(t);
   const path = createFolderWith({ 'raft.ts': script, 'raft.py': python });
 
   utimesSync(join(path, 'raft.ts'), 2000, 2000);
@@ -107,7 +103,8 @@ test('in the project, the language that was saved last counts', needsPython, asy
   t.equal(await findLanguage({ path, project: path }), 'TypeScript');
 });
 
-test('bad input gets one message, and leaves no temporary folder', needsPython, async (t) => {
+test('bad input gets one message, and leaves no temporary folder', needsPython3, async (t) => {
+  bypassPythonWrapper(t);
   const home = createFolderWith({
     'typo.ts': 'export const init = (;',
     'typo.py': 'import sys\ndef step(:\n',
@@ -128,7 +125,7 @@ test('bad input gets one message, and leaves no temporary folder', needsPython, 
   ];
   const blank = createFolderWith(starters);
   const temporary = createFolderWith({});
-  setVariable(t, 'TMPDIR', temporary);
+  setVariables(t, { TMPDIR: temporary });
 
   for (const { path, message, ...flags } of cases) {
     t.match(await tryOpening({ path: join(home, path), ...flags }), message);
@@ -153,7 +150,8 @@ test('a script passes on what it prints', async (t) => {
   t.deepEqual(printed, [['B', 'ElectionTimeout']]);
 });
 
-test('a program passes on its prints, and goes on after a failed step', needsPython, async (t) => {
+test('a program passes on its prints, and goes on after a failed step', needsPython3, async (t) => {
+  bypassPythonWrapper(t);
   const path = createFolderWith({ 'raft.py': python });
   const opened = await openNode({ path, assignment: elect, allowUnsandboxed: true });
   const printed = [];

@@ -2,7 +2,6 @@
 // If the error looks like that, a note in the gradebook tells the instructor which version was
 // used. The grader can't know which release is the newest, so only the error decides.
 
-import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -11,7 +10,7 @@ import { describeOutdatedToolchain } from '../../../../apps/grader/submission/ou
 import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
 import { buildGradebookRow } from '../../../../apps/grader/gradebook/summary.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
-import { createFolderWith } from '../handed-in.ts';
+import { createTools } from '../environment.ts';
 import { longTest } from '../../../tiers.ts';
 import { needsPosixShell } from '../../../capabilities.ts';
 
@@ -22,9 +21,8 @@ const chapter = assignmentNamed('01-roles');
  * version, and otherwise fails with `error`. Returns the notes in the student's gradebook row.
  */
 async function gradeWithFakeTool(tool: string, version: string, error: string) {
-  const script = `#!/bin/sh\ncase $1 in *version) echo '${version}';; *) echo '${error}' >&2; exit 1;; esac`;
-  const folder = createFolderWith({ [tool]: script });
-  chmodSync(join(folder, tool), 0o755);
+  const script = `case $1 in *version) echo '${version}';; *) echo '${error}' >&2; exit 1;; esac`;
+  const folder = createTools({ [tool]: script });
 
   const command = `${quoteForShell(join(folder, tool))} raft`;
   const flags = tool === 'go' ? { build: command, exec: './raft' } : { exec: command };

@@ -2,8 +2,8 @@
 // whether the machine is to blame. Here, the workers only pretend that the program has timed out.
 
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
 import { gradeAndCloseSubmission, gradeCapstoneStages } from '../../../../apps/grader/capstone.ts';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
@@ -20,6 +20,9 @@ import { computeScore } from '../../../../lib/grader/report/report.ts';
 import { fakeClock } from '../../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../../support.ts';
 import { gradeWithArguments, solutionText } from '../../cli/solutions.ts';
+import { createStubWorkers, readSubmittedText } from '../../cli/stub-workers.ts';
+import { bypassPythonWrapper, installTools } from '../environment.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 const timedOut = { stopped: 'grading timed out', wasTooSlow: true };
@@ -47,8 +50,16 @@ async function gradeWithExecInSandbox(path, grading) {
 const gradeWithExec = (exec) => (path, grading) =>
   gradeCapstoneStages({ path, exec }, milestones, grading);
 
-// `starts` matches the starter's command, such as "python3 /…/starters/capstone/raft.py".
+// `starts` matches the starter's command, such as "python3 /…/starters/capstone/raft.py". A script has
+// no command, so for it, `starts` matches the code.
 const ways = [
+  {
+    name: 'TypeScript',
+    tool: 'node',
+    files: { 'raft.ts': 'export const init = () => ({}), step = () => { for (;;); };' },
+    grade: gradeUpload,
+    starts: /^\/\/ .*Raft/,
+  },
   {
     name: 'Python',
     tool: 'python3',
@@ -91,6 +102,8 @@ for (const { name, tool, files, grade, starts } of ways) {
   const skip = process.platform === 'win32' || isMissing(tool);
 
   test(`${name}: if our starter is on time, a timeout costs the points`, { skip }, async (t) => {
+    playOnly(t, '01-roles', 'leader-crashes');
+    if (files === pythonProgram) bypassPythonWrapper(t);
     // The clock stands still, so the starter can't be late.
     fakeClock(t);
     const jobs = [];
@@ -103,7 +116,12 @@ for (const { name, tool, files, grade, starts } of ways) {
     }
     const course = await loadCourse(undefined, milestones);
 
-    const { tests } = await grade(createFolderWith(files), { course, seed: 1, workers: { run } });
+    const { tests } = await grade(createFolderWith(files), {
+      course,
+      seed: 1,
+      skipTypes: true,
+      workers: { run },
+    });
 
     t.equal(computeScore(tests).points, 0);
     t.equal(tests[0].verdict, 'grading timed out');
@@ -111,23 +129,10 @@ for (const { name, tool, files, grade, starts } of ways) {
       jobs.map(({ isAlone }) => isAlone),
       [undefined, true, true],
     );
-    t.match(jobs[2].submitted.command, starts);
+    t.match(jobs[2].submitted.command ?? readSubmittedText(jobs[2]), starts);
+    t.notOk(jobs[2].skipsSandbox);
     // "In step 1, A is a follower, but A has no election timer running."
     t.match(starterResult.results[0].verdict, /^In step 1,/, 'the starter takes steps');
-  });
-}
-
-/** Until the test ends, the command `go` is a script whose `go build` sleeps for ten minutes. */
-function installSlowGo(t) {
-  const tools = createFolderWith({
-    go: '#!/bin/sh\ncase $1 in env) echo /nowhere;; build) exec sleep 600;; esac',
-  });
-  chmodSync(join(tools, 'go'), 0o755);
-
-  const originalPath = process.env.PATH;
-  process.env.PATH = tools + delimiter + originalPath;
-  t.teardown(() => {
-    process.env.PATH = originalPath;
   });
 }
 
@@ -135,7 +140,7 @@ test(
   'if Go cannot even build our starter in time, the submission gets no result',
   { skip: process.platform === 'win32' },
   async (t) => {
-    installSlowGo(t);
+    installTools(t, { go: 'case $1 in env) echo /nowhere;; build) exec sleep 600;; esac' });
     const submission = await openSubmissionAtPath(createFolderWith(goProgram), scope);
     for (const { submitted } of submission.exercises.values()) submitted.maxBuildSeconds = 0.1;
     const course = await loadCourse(undefined, milestones);
@@ -148,7 +153,7 @@ test(
 );
 
 test('on a machine that stalls, the cell stays empty, and a platform gets no result', async (t) => {
-  const stalled = Object.assign(new Workers(0), { run: async () => timedOut });
+  const stalled = createStubWorkers(() => timedOut);
   const home = createFolderWith({
     'class/ada_4001_90001_exercise.ts': solutionText(chapterNamed('01-roles')),
   });

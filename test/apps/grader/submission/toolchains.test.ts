@@ -1,9 +1,6 @@
 // Tests how the grader finds Python and other programs on Windows. The tests run on other systems:
 // they pass 'win32' as the platform, and put shell scripts on the PATH in place of the programs.
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import test from 'tape';
 import {
   isCommandInstalled,
@@ -11,21 +8,10 @@ import {
   pythonCommandNames,
 } from '../../../../apps/grader/submission/toolchains.ts';
 import { needsPosixShell } from '../../../capabilities.ts';
+import { createTools, setVariables } from '../environment.ts';
 
 /** Makes these shell scripts, by name, the only programs on the PATH until the test ends. */
-function installOnly(t, scripts: Record<string, string>) {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-installed-'));
-  for (const [name, code] of Object.entries(scripts)) {
-    writeFileSync(join(folder, name), `#!/bin/sh\n${code}`, { mode: 0o755 });
-  }
-
-  const originalPath = process.env.PATH;
-  process.env.PATH = folder;
-  t.teardown(() => {
-    process.env.PATH = originalPath;
-    rmSync(folder, { recursive: true });
-  });
-}
+const installOnly = (t, scripts) => setVariables(t, { PATH: createTools(scripts) });
 
 test(
   '`py` is used if `python` and `python3` only point to the Windows store',
