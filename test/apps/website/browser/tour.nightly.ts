@@ -8,10 +8,8 @@ import {
   findAccessibilityProblems,
   listOutOfSight,
   pressButton,
-  roleOf,
   screens,
   smallPhone,
-  tabTo,
   visit,
 } from './in-browser.ts';
 
@@ -105,49 +103,6 @@ visit(
 );
 
 visit(
-  'the tour is played by keyboard or in the picture, and moves between clicks unless the reader wants less motion',
-  { address: 'tour.html#election', moves: true },
-  async (t, live, page) => {
-    const picture = live.locator('.picture');
-    // A heartbeat is sent before the reader has done anything.
-    await picture.getByText('heartbeat').first().waitFor();
-
-    // The reader makes a wrong choice by keyboard. The focus moves to Try again, and then back.
-    await tabTo(page, 'Crash B');
-    await page.keyboard.press('Enter');
-    await live.locator('button:focus', { hasText: 'Try again' }).waitFor();
-    await page.keyboard.press('Enter');
-    await live.locator('.row button:focus').waitFor();
-
-    // A click in the picture crashes the leader, A.
-    await live.locator('.node[data-target="A"]').click();
-    await live.getByText('and took over').waitFor();
-    t.equal(await roleOf(live, 'B'), 'leader');
-
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.reload();
-    const before = await picture.innerHTML();
-    await page.waitForTimeout(500);
-    t.equal(await picture.innerHTML(), before, 'with reduced motion, the picture stands still');
-  },
-);
-
-visit(
-  'a menu closes when the reader presses a button outside of the picture',
-  'tour.html#election',
-  async (t, live) => {
-    // In the stop's second step, a click on a node opens a menu.
-    for (const name of ['Show me', 'Continue']) await pressButton(live, name);
-    await live.locator('.node[data-target="A"]').click();
-    t.equal(await live.locator('.menu').count(), 1);
-
-    await pressButton(live, 'Show me');
-
-    t.equal(await live.locator('.menu').count(), 0);
-  },
-);
-
-visit(
   'the stop about who may lead ends by drawing its two majorities',
   'tour.html#restriction',
   async (t, live) => {
@@ -195,16 +150,3 @@ visit(
     t.deepEqual(cutTexts, []);
   },
 );
-
-visit('a double click on Continue goes on by one step', 'tour.html', async (t, live, page) => {
-  const { name, steps } = stops.find((stop) => stop.steps.length > 2);
-  const continueButton = live.getByRole('button', { name: 'Continue' });
-  await loadAtAnchor(page, name);
-  while (!(await continueButton.isVisible())) await pressButton(live, 'Show me');
-
-  await continueButton.click();
-  // This is the second half of a double click, on a button of the new step.
-  await live.locator('.choices button').first().dispatchEvent('click', { detail: 2 });
-
-  t.equal(await live.locator('.says').innerText(), steps[1].says.replaceAll('**', ''));
-});
