@@ -14,8 +14,6 @@ visit(
 
     await sliderOf(figure).press('End');
     await figure.getByText('Now all three logs have it').first().waitFor();
-    // Let the picture settle.
-    await page.waitForTimeout(1500);
 
     t.match(await figure.ariaSnapshot(), /Log of C: x=1/);
   },

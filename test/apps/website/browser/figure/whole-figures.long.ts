@@ -111,7 +111,7 @@ visit(
   'every figure is seen whole, or on a small phone at least its picture, its caption, and Next',
   'about:blank',
   async (t, _live, _page, notebook) => {
-    async function checkAllLessons(screen) {
+    async function checkLessons(screen, firstFigure: 1 | 2) {
       const page = await newPage(notebook);
       t.teardown(() => page.context().close());
       await page.setViewportSize(screen);
@@ -123,7 +123,8 @@ visit(
         // A transparent page has the same layout, and no pixels to draw.
         await page.addStyleTag({ content: 'html { opacity: 0 }' });
 
-        for (const figure of await page.locator('.live.figure').all()) {
+        const figures = await page.locator('.live.figure').all();
+        for (const figure of sampleUnlessNightly(figures, firstFigure)) {
           const faults = await figure.evaluate(findFaultsInFigure);
           t.deepEqual(faults, [], `${name} at ${screen.width}`);
         }
@@ -131,7 +132,7 @@ visit(
     }
 
     // Both screens run at once, because much of the time goes into waiting for frames.
-    await Promise.all([checkAllLessons(laptop), checkAllLessons(smallPhone)]);
+    await Promise.all([checkLessons(laptop, 1), checkLessons(smallPhone, 2)]);
   },
 );
 

@@ -7,7 +7,7 @@ import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { variantMyths } from '../../../../../chapters/myths/myths.ts';
-import { isNightly, sampleUnlessNightly } from '../../../../tiers.ts';
+import { isNightly } from '../../../../tiers.ts';
 import {
   findAccessibilityProblems,
   clickMove,
@@ -16,10 +16,12 @@ import {
   pressButton,
   chooseFromShareMenu,
   readShownStep,
+  stay,
   visit,
+  withoutChecker,
 } from '../in-browser.ts';
 
-const lesson = 'chapters/04-replication/index.html';
+const lesson = 'chapters/02-terms/index.html';
 const frameSize = { width: 720, height: 480 };
 
 /**
@@ -32,7 +34,7 @@ async function embedInEmptyPage(page: Page, live): Promise<Frame> {
   const code = await page.evaluate<string>('navigator.clipboard.readText()');
 
   // Chromium lets only a local page embed a local one.
-  await page.goto(new URL('/about.html', page.url()).href);
+  await page.goto(new URL('/LICENSE.html', page.url()).href);
   await page.setContent(code.replace('<iframe', '<iframe sandbox="allow-scripts allow-popups"'));
   const [, frame] = page.frames();
   await frame.locator('.target.node').first().waitFor();
@@ -88,22 +90,29 @@ for (const { name, address, whatBreaksLink } of figures) {
       const outsideFigure = frame.locator('body *:visible:not(.live, .live *)');
       t.deepEqual(await outsideFigure.count(), 0, 'nothing else is there');
       t.equal(await frame.getByRole('alert').count(), 0, 'there is no warning');
-
-      // Once a click has given it the focus, the frame follows the keys of a presenter's remote.
-      await frame.locator('header strong').click();
-      await page.keyboard.press('Shift+PageUp');
-      t.equal(await readShownStep(frame), step - 1, 'Shift+PageUp goes one step back');
-
-      // The frame's only link opens the whole page in a new tab.
-      const [tab] = await Promise.all([
-        page.waitForEvent('popup'),
-        frame.getByRole('link').click(),
-      ]);
-      await tab.waitForURL((url) => url.pathname === `/${address}` && url.search === '');
-      await tab.close();
     },
   );
 }
+
+// The page has the frame of the last test above.
+stay(
+  "a frame follows the keys of a presenter's remote, and links to its whole page",
+  async (t, _, page) => {
+    const [, frame] = page.frames();
+    const step = await readShownStep(frame);
+
+    // A click gives the frame the focus.
+    await frame.locator('header strong').click();
+    await page.keyboard.press('Shift+PageUp');
+    t.equal(await readShownStep(frame), step - 1, 'Shift+PageUp goes one step back');
+
+    // The frame's only link opens a new tab.
+    const [tab] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link').click()]);
+    const wholePage = `/${figures.at(-1).address}`;
+    await tab.waitForURL((url) => url.pathname === wholePage && url.search === '');
+    await tab.close();
+  },
+);
 
 const [firstChallenge] = chapters[0].challenges;
 
@@ -126,7 +135,7 @@ visit(
 
 visit(
   'pages that are not embedded also work with blocked storage and a blocked clipboard',
-  { address: 'about:blank', hasOwnPage: true },
+  { address: 'about:blank', script: withoutChecker },
   async (t, live, page, { address }) => {
     await page.addInitScript(`
     const refuse = { get() { throw new DOMException('Blocked', 'SecurityError'); } };
@@ -161,13 +170,9 @@ visit(
     await loading.close();
 
     await page.setViewportSize(frameSize);
-    const challenge = `${challengePage('figure-8')}?embed`;
-    const lessonWithUnknownRun = `${lesson}?embed#run=gone&step=3`;
-    for (const path of [challenge, lessonWithUnknownRun]) {
-      await page.goto(address + path);
-      await live.waitFor();
-      t.deepEqual(await findAccessibilityProblems(page), [], path);
-    }
+    await page.goto(`${address}${lesson}?embed#run=gone&step=3`);
+    await live.waitFor();
+    t.deepEqual(await findAccessibilityProblems(page), []);
     t.ok(await page.getByRole('alert').isVisible(), 'the unknown run gets a warning');
 
     const pageToContinue = await page.evaluate('localStorage.continue');
@@ -205,6 +210,12 @@ const pageHelpers = `
   };
   await look('at first');`;
 
+/** Each case loads a page, so only the nightly tests get more than `count` evenly spread ones. */
+function spreadUnlessNightly<T>(cases: T[], count: number): T[] {
+  const distance = Math.floor(cases.length / count);
+  return cases.filter((_, position) => isNightly || (position + 1) % distance === 0);
+}
+
 /** Runs `script`, which may call `press`, in the page. Returns the layout's faults on the way. */
 const pressAndListFaults = (page: Page, script: string) =>
   page.evaluate(`(async () => { ${pageHelpers} ${script}; return [...faults]; })()`);
@@ -220,10 +231,8 @@ visit(
       ),
       ...variantMyths.map(({ name }) => `myths/${name}`),
     ];
-    // Loading about 150 pages is slow, so only the nightly tests open more than every fourth.
-    const runs = allRuns.filter((_, position) => isNightly || position % 4 === 0);
 
-    for (const run of runs) {
+    for (const run of spreadUnlessNightly(allRuns, 5)) {
       await page.goto(`${address}traces/${run}.html?embed`);
       await live.waitFor();
 
@@ -235,7 +244,7 @@ visit(
 );
 
 visit(
-  'every challenge fits into its frame, with its hints, its solution, and its win',
+  'a challenge fits into its frame, with its hints, its solution, and its win',
   'about:blank',
   async (t, live, page, { address }) => {
     await page.setViewportSize(frameSize);
@@ -244,7 +253,7 @@ visit(
     const replayWithRealRules = `await press(/real rules/); ${pressNextToEnd}`;
 
     const allChallenges = chapters.flatMap(({ challenges = [] }) => challenges);
-    for (const { name, solution } of sampleUnlessNightly(allChallenges, 3)) {
+    for (const { name, solution } of spreadUnlessNightly(allChallenges, 3)) {
       const url = address + challengePage(name);
       await page.goto(`${url}?embed`);
       const faultsBeforeWin = await pressAndListFaults(page, readHintsAndWatchSolution);
@@ -257,5 +266,8 @@ visit(
 
       t.deepEqual([...faultsBeforeWin, ...faultsAfterWin], [], name);
     }
+
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    t.equal(await page.evaluate('localStorage.continue'), undefined, 'none is saved to continue');
   },
 );

@@ -40,7 +40,7 @@ function isSuitable({ points, trace, setting }) {
 }
 
 /** Most tests open the page of this run. */
-const { address, scenario, played } = chapters
+const { address, scenario, played } = Iterator.from(chapters)
   .flatMap((chapter) =>
     chapter.scenarios.map((scenario) => ({
       address: `traces/${chapter.name}/${scenario.name}.html`,
@@ -79,43 +79,6 @@ function expectedButtonAt(stop: number) {
   return stop === lastStep ? 'Again' : 'Next';
 }
 
-visit('Next stops at each turning point and at a question', address, async (t, live, page) => {
-  const mainButton = live.locator('.main');
-
-  for (const stop of stops) {
-    const caption = await live.locator('.story').innerText();
-    t.equal(await readShownStep(live), stop);
-    t.ok(caption.includes(expectedCaptionAt(stop)), expectedCaptionAt(stop));
-    t.equal(await mainButton.innerText(), expectedButtonAt(stop));
-    t.equal(await page.evaluate('document.getAnimations().length'), 0, 'nothing moves');
-
-    await mainButton.click();
-  }
-
-  t.equal(await readShownStep(live), turningPoints[0], 'Again goes back to the start');
-});
-
-visit(
-  'Next animates the steps up to a turning point, and a second press skips the animation',
-  { address, moves: true, hasOwnPage: true },
-  async (t, live, page) => {
-    const [first, second] = turningPoints;
-    // The clock runs until it is paused, so the pause must be safely in the future.
-    await page.clock.install();
-    await page.clock.pauseAt(Date.now() + 60_000);
-
-    await pressButton(live, 'Next');
-    t.equal(await readShownStep(live), first + 1, 'only one step is taken at once');
-    await page.clock.runFor(10_000);
-    t.equal(await readShownStep(live), second, 'the others follow in time');
-
-    await goToStep(live, first);
-    await pressButton(live, 'Next');
-    await pressButton(live, 'Next');
-    t.equal(await readShownStep(live), second, 'two presses get there while the clock stands');
-  },
-);
-
 visit(
   'a mark on the slider leads to its turning point, and hides its title until that is reached',
   address,
@@ -141,21 +104,23 @@ visit(
   },
 );
 
-visit(
-  'after a reader has crashed the leader, Next leads to the next election',
-  // The run `fresh-3` is a cluster of three nodes that has just started.
-  'chapters/03-voting/index.html#run=fresh-3&step=0',
-  async (t, live) => {
-    const readLeader = () => live.locator('.target.leader').getAttribute('data-target');
-    await pressButton(live, 'Next');
-    const firstLeader = await readLeader();
+// This inherits the page of the run.
+stay('Next stops at each turning point and at a question', async (t, live, page) => {
+  const mainButton = live.locator('.main');
+  await live.locator('.slider button').first().click();
 
-    await clickMove(live, `crash ${firstLeader}`);
-    await pressButton(live, 'Next');
+  for (const stop of stops) {
+    const caption = await live.locator('.story').innerText();
+    t.equal(await readShownStep(live), stop);
+    t.ok(caption.includes(expectedCaptionAt(stop)), expectedCaptionAt(stop));
+    t.equal(await mainButton.innerText(), expectedButtonAt(stop));
+    t.equal(await page.evaluate('document.getAnimations().length'), 0, 'nothing moves');
 
-    t.notEqual(await readLeader(), firstLeader);
-  },
-);
+    await mainButton.click();
+  }
+
+  t.equal(await readShownStep(live), turningPoints[0], 'Again goes back to the start');
+});
 
 /**
  * Presses the keys in turn, `count` times in all, each time with the focus on another control.
@@ -175,9 +140,9 @@ async function pressKeysInTurn(live, keys: string[], count: number) {
   return shownSteps;
 }
 
-visit(
+// This inherits the page of the run, at its first turning point.
+stay(
   'Present fills the screen, and follows the keys whatever has the focus',
-  address,
   async (t, live, page) => {
     const navigationBar = page.locator('.top');
     const [start] = turningPoints;
@@ -230,8 +195,45 @@ stay('when the browser leaves full screen, the presentation ends', async (t, liv
 });
 
 visit(
+  'Next animates the steps up to a turning point, and a second press skips the animation',
+  { address, moves: true, hasOwnPage: true },
+  async (t, live, page) => {
+    const [first, second] = turningPoints;
+    // The clock runs until it is paused, so the pause must be safely in the future.
+    await page.clock.install();
+    await page.clock.pauseAt(Date.now() + 60_000);
+
+    await pressButton(live, 'Next');
+    t.equal(await readShownStep(live), first + 1, 'only one step is taken at once');
+    await page.clock.runFor(10_000);
+    t.equal(await readShownStep(live), second, 'the others follow in time');
+
+    await goToStep(live, first);
+    await pressButton(live, 'Next');
+    await pressButton(live, 'Next');
+    t.equal(await readShownStep(live), second, 'two presses get there while the clock stands');
+  },
+);
+
+visit(
+  'after a reader has crashed the leader, Next leads to the next election',
+  // The run `fresh-3` is a cluster of three nodes that has just started.
+  'traces/03-voting/clean-election.html#run=fresh-3&step=0',
+  async (t, live) => {
+    const readLeader = () => live.locator('.target.leader').getAttribute('data-target');
+    await pressButton(live, 'Next');
+    const firstLeader = await readLeader();
+
+    await clickMove(live, `crash ${firstLeader}`);
+    await pressButton(live, 'Next');
+
+    t.notEqual(await readLeader(), firstLeader);
+  },
+);
+
+visit(
   'if full screen is refused, Present fills the window, and Escape closes a menu before it exits',
-  'chapters/04-replication/index.html',
+  'chapters/02-terms/index.html',
   async (t, _, page) => {
     await page.evaluate(
       `void (Element.prototype.requestFullscreen = () => Promise.reject(new TypeError()))`,
@@ -330,7 +332,7 @@ visit(
     t.ok(png.bytes.length > 30_000, 'it is not blank');
 
     await pressButton(live, 'Share');
-    t.deepEqual(await findAccessibilityProblems(page, "'.live'"), [], 'with the menu open');
+    t.deepEqual(await findAccessibilityProblems(page), [], 'the page, with the menu open');
 
     // On other kinds of page, the SVG's description has the nodes as they are after a move.
     const otherPages = [

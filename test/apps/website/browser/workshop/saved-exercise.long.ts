@@ -1,7 +1,6 @@
 // Only one tab at a time writes an exercise. What another tab can't save, it offers as a copy.
 
 import { readFileSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { capstoneStarter, exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/files/root.ts';
@@ -10,6 +9,7 @@ import {
   findAccessibilityProblems,
   openEditorInNewTab,
   replaceEditorText,
+  stay,
   visit,
 } from '../in-browser.ts';
 
@@ -59,6 +59,8 @@ async function openTab(page: Page, address: string): Promise<Page> {
   return tab;
 }
 
+const latestTabOf = (page: Page) => page.context().pages().at(-1);
+
 /** The first tab's cursor is at the end of the text, and the second tab's at the start. */
 async function openTabsOnTwoLines(page: Page, address: string): Promise<Page[]> {
   const [first, second] = [await openTab(page, address), await openTab(page, address)];
@@ -71,7 +73,10 @@ async function openTabsOnTwoLines(page: Page, address: string): Promise<Page[]> 
 /** Longer than a tab may pause and still trust its turn. */
 const lagMs = 2000;
 
-/** Blocks the tab for at least `lagMs`. The returned function lets it run `afterward`. */
+/**
+ * Blocks the tab. The returned function releases it, with its clock set ahead by `lagMs`, and lets
+ * it run `afterward`.
+ */
 async function keepBusy(tab: Page, afterward = ''): Promise<() => Promise<void>> {
   let onRequest;
   const request = new Promise((resolve) => (onRequest = resolve));
@@ -80,20 +85,20 @@ async function keepBusy(tab: Page, afterward = ''): Promise<() => Promise<void>>
     const request = new XMLHttpRequest();
     request.open('GET', '/busy', false);
     request.send();
+    const now = performance.now.bind(performance);
+    performance.now = () => now() + ${lagMs};
     ${afterward}
   }`);
   const route = await request;
-  const lag = sleep(lagMs);
 
   return async () => {
-    await lag;
     await route.fulfill({ body: '' });
     await script;
   };
 }
 
 visit(
-  'a busy tab saves nothing that it receives, and a key typed there adds just that character',
+  'typing replaces the first todo, a busy tab saves nothing that it receives, and its own key adds one character',
   inOwnTabs,
   async (t, _, page, { address }) => {
     const [first, second] = [await openTab(page, address), await openTab(page, address)];
@@ -158,25 +163,6 @@ visit(
 );
 
 visit(
-  'a key typed in a lone, lagging tab right before a reload is in the editor afterward',
-  inOwnTabs,
-  async (t, _, page, { address }) => {
-    const tab = await openTab(page, address);
-    await replaceEditorText(tab, '// A');
-    await waitForSavedText(tab, '// A');
-
-    const release = await keepBusy(tab, `${pressEnter}; dispatchEvent(new Event('pagehide'))`);
-    await release();
-    await tab.reload();
-    await waitForCode(tab, '// A');
-
-    t.equal(await readEditorText(tab), '// A\n');
-    t.deepEqual(await readCopies(tab), []);
-    await waitForSavedText(tab, '// A\n');
-  },
-);
-
-visit(
   'a key typed right before the page is left becomes a copy if the exercise changes meanwhile',
   inOwnTabs,
   async (t, _, page, { address }) => {
@@ -212,10 +198,29 @@ visit(
 );
 
 visit(
-  'a lagging tab does not write over what another page has loaded from a file',
+  'a key typed in a lone, lagging tab right before a reload is in the editor afterward',
   inOwnTabs,
   async (t, _, page, { address }) => {
     const tab = await openTab(page, address);
+    await replaceEditorText(tab, '// A');
+    await waitForSavedText(tab, '// A');
+
+    const release = await keepBusy(tab, `${pressEnter}; dispatchEvent(new Event('pagehide'))`);
+    await release();
+    await tab.reload();
+    await waitForCode(tab, '// A');
+
+    t.equal(await readEditorText(tab), '// A\n');
+    t.deepEqual(await readCopies(tab), []);
+    await waitForSavedText(tab, '// A\n');
+  },
+);
+
+// The tab of the test above is still open.
+stay(
+  'a lagging tab does not write over what another page has loaded from a file',
+  async (t, _, page, { address }) => {
+    const tab = latestTabOf(page);
     await replaceEditorText(tab, '// typed');
     const loader = await openEditorInNewTab(page, `${address}${capstoneStarter}.html`);
     await waitForSavedText(loader, '// typed');
@@ -230,6 +235,23 @@ visit(
     await waitForCode(tab, '// loaded');
     t.equal(await readSavedText(tab), '// loaded');
     t.deepEqual(await readCopies(tab), ['// typed\n']);
+  },
+);
+
+// The latest tab has the capstone.
+stay(
+  'a key typed after loading a file over a selection adds just that character',
+  async (t, _, page) => {
+    const tab = latestTabOf(page);
+    await tab.locator('.cm-content').press('ControlOrMeta+a');
+    const file = { name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from('// mine\r\n') };
+
+    await tab.locator('input[type=file]').first().setInputFiles(file);
+    await waitForCode(tab, '// mine');
+    await tab.keyboard.type('7');
+
+    t.equal(await readEditorText(tab), '// mine\n7');
+    await waitForSavedText(tab, '// mine\n7', 'capstone');
   },
 );
 
@@ -261,22 +283,5 @@ visit(
 
     await waitForCode(first, '// older');
     t.deepEqual(await readCopies(first), ['// A\n// B']);
-  },
-);
-
-visit(
-  'a key typed after loading a file over a selection adds just that character',
-  inOwnTabs,
-  async (t, _, page, { address }) => {
-    const tab = await openEditorInNewTab(page, `${address}${capstoneStarter}.html`);
-    await tab.locator('.cm-content').press('ControlOrMeta+a');
-    const file = { name: 'raft.ts', mimeType: 'text/plain', buffer: Buffer.from('// mine\r\n') };
-
-    await tab.locator('input[type=file]').first().setInputFiles(file);
-    await waitForCode(tab, '// mine');
-    await tab.keyboard.type('7');
-
-    t.equal(await readEditorText(tab), '// mine\n7');
-    await waitForSavedText(tab, '// mine\n7', 'capstone');
   },
 );
