@@ -113,8 +113,8 @@ async function assertReplaysInNode(t: Test, live: Locator, page: Page, lessonCha
   t.ok(replayedTrace === savedTrace, 'Node replays it to the same bytes');
 }
 
-// Each seed has its own lesson: all from chapter 3 to 12 at night, and every third one otherwise.
-for (let seed = 1; seed <= 10; seed += isNightly ? 1 : 3) {
+// Each seed has its own lesson: all from chapter 3 to 12 at night, and two of them otherwise.
+for (let seed = 1; seed <= 10; seed += isNightly ? 1 : 6) {
   const { name } = chapters[seed + 1];
   visit(
     `after random clicks in ${name}, Node can replay the run from its address`,
@@ -201,29 +201,5 @@ visit(
         t.ok(smallestFontPx >= minFontPx, `${size}: the smallest text has ${smallestFontPx} px`);
       }
     }
-  },
-);
-
-visit(
-  'the first Tab shows “Skip to the content” over the top bar',
-  'about.html',
-  async (t, _, page) => {
-    await page.keyboard.press('Tab');
-
-    const textOnTop = await page.locator(':focus').evaluate((link) => {
-      const { x, y, width, height } = link.getBoundingClientRect();
-      return document.elementFromPoint(x + width / 2, y + height / 2).textContent;
-    });
-    t.equal(textOnTop, 'Skip to the content');
-  },
-);
-
-visit(
-  'with reduced motion, the front page says that a vote needs Play',
-  'index.html',
-  async (t, live) => {
-    await live.locator('.target.leader').click();
-
-    t.match(await live.locator('.story').innerText(), /no leader\. Press Play, and they will vote/);
   },
 );

@@ -16,7 +16,7 @@ import {
   readShownStep,
   visit,
 } from './in-browser.ts';
-import { sampleUnlessNightly } from '../../../tiers.ts';
+import { isNightly, sampleUnlessNightly } from '../../../tiers.ts';
 
 /** Runs in the browser. Presses Next to the end, and returns the prompts on the way. */
 async function watchStory(figure: HTMLElement): Promise<string> {
@@ -52,7 +52,7 @@ async function followPrompts(figure, conclusion: string) {
   }
 }
 
-for (const { name } of sampleUnlessNightly(chapters, 2)) {
+for (const [position, { name }] of sampleUnlessNightly(chapters, 2).entries()) {
   visit(
     `whenever the first prompt of ${name} is in view, so is a Next button that works`,
     `chapters/${name}/index.html`,
@@ -88,13 +88,17 @@ for (const { name } of sampleUnlessNightly(chapters, 2)) {
 
   // This inherits the lesson with its figures loaded, and Next pressed once in the first.
   stay(
-    `in ${name}, the prompts lead to each experiment's conclusion, and a button back to the story`,
+    `in ${name}, the prompts lead to an experiment's conclusion, and a button back to the story`,
     async (t, firstFigure, page) => {
       // The slider's first mark takes that press back.
       await firstFigure.locator('.slider button').first().click();
 
-      for (const { name: run, original, invitation } of await figuresOf(name)) {
-        if (!invitation) continue;
+      // figure/experiment.long.ts follows the prompts of every experiment without a browser.
+      const experiments = (await figuresOf(name)).filter(({ invitation }) => invitation);
+      for (const { name: run, original, invitation } of experiments.slice(
+        0,
+        isNightly ? Infinity : 1,
+      )) {
         const { title } = original.live.scenario;
         const figure = page.getByRole('article', { name: title, exact: true });
         const header = await figure.locator('header').innerText();
@@ -115,19 +119,26 @@ for (const { name } of sampleUnlessNightly(chapters, 2)) {
   );
 
   // This inherits the lesson with all figures at the start of their stories.
-  stay(`${name} fits on a phone, and is accessible in light and dark`, async (t, live, page) => {
-    // Going to a step also opens the figure's details, so that they are checked, too.
+  stay(`${name} fits on a phone, with a figure's details`, async (t, live, page) => {
+    // Going to a step also opens the details.
     await goToStep(live, 3);
     await page.setViewportSize({ width: 390, height: 844 });
-    const width = await page.evaluate('document.documentElement.scrollWidth');
-    t.equal(width, 390, 'on a phone, nothing is wider than the screen');
 
+    t.equal(await page.evaluate('document.documentElement.scrollWidth'), 390);
+  });
+
+  const isFirst = position === 0;
+  if (!isFirst && !isNightly) continue;
+
+  stay(`${name} is accessible in light and dark`, async (t, _, page) => {
     // To save time, only the first figure is checked. The others have the same parts.
     await page.evaluate(
       `[...document.querySelectorAll('.live')].slice(1).forEach((each) => each.remove())`,
     );
+    await page.setViewportSize({ width: 390, height: 844 });
+
     // Code looks the same in every lesson, and has thousands of words, so it is checked only once.
-    const checkedPart = name === '01-roles' ? 'document' : "{ exclude: ['pre'] }";
+    const checkedPart = isFirst ? 'document' : "{ exclude: ['pre'] }";
     t.deepEqual(await findAccessibilityProblems(page, checkedPart), []);
   });
 }

@@ -1,7 +1,7 @@
 // A lesson and the page of a single run can be read on paper. There, a still picture (a "still")
 // takes the place of each interactive run. A "fold" is a <details> element, such as an answer.
 
-import { visit } from './in-browser.ts';
+import { stay, visit } from './in-browser.ts';
 
 /** In pixels and within the margins, A4 is this wide, and Letter this high. */
 const paper = { width: 680, height: 942 };
@@ -19,8 +19,8 @@ const listCutOffBlocks = (page) =>
   );
 
 for (const address of [
-  'chapters/05-conflict-backoff/index.html',
   'traces/05-conflict-backoff/figure-8.html',
+  'chapters/04-replication/index.html',
 ]) {
   visit(`${address} prints whole, with stills and no buttons`, address, async (t, _, page) => {
     const countVisible = (selector: string) => page.locator(`main ${selector}:visible`).count();
@@ -51,9 +51,9 @@ for (const address of [
   });
 }
 
-visit(
+// This inherits the lesson on replication.
+stay(
   'a still is printed with its caption, unless that would give away the answer to a question',
-  'chapters/04-replication/index.html',
   async (t, _, page) => {
     const stillOf = (run: string) => page.locator(`p:has(img[src*="/${run}.step-"])`).first();
     const readPrintedCaption = async (run: string) => (await stillOf(run).innerText()).trim();

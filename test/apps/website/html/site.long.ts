@@ -1,13 +1,15 @@
 // The HTML files of the built website: every link leads somewhere, all Markdown has become HTML,
 // and a reader is told where to do the exercises and how to get the code.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import test from 'tape';
 import {
   listFilesRecursively,
   listMarkdownPages,
 } from '../../../../apps/generate/walkthroughs/files.ts';
+import { offersAfter } from '../../../../chapters/teaching/exercises/after-solving.ts';
+import { chapterNamed } from '../../../support.ts';
 import { builtSite, repository } from '../built.ts';
 
 async function readSite() {
@@ -20,7 +22,7 @@ async function readSite() {
   );
   // For example, chapters/03-voting/index.html
   const lessons = [...htmlByFile].filter(([file]) => /^chapters\/[^/]+\/index/.test(file));
-  return { files, htmlByFile, lessons };
+  return { folder, files, htmlByFile, lessons };
 }
 
 let cachedSite;
@@ -80,6 +82,29 @@ test('no page has a broken link, a missing anchor, or leftover Markdown', async 
 
     t.equal([...brokenLinks, ...listLeftoverMarkdown(html)].join('\n'), '', file);
   }
+});
+
+test('each page and anchor that is offered to a student who has solved chapter 8 exists', async (t) => {
+  const { htmlByFile } = await getSite();
+
+  for (const { page } of offersAfter(chapterNamed('08-persistence'), false)) {
+    const [file, anchor] = page.split('#');
+
+    t.ok(htmlByFile.has(file), file);
+    if (anchor) t.ok(idsIn(htmlByFile.get(file)).has(anchor), anchor);
+  }
+});
+
+test('the script for reading offline lists every other file of the site', async (t) => {
+  const { folder, files } = await getSite();
+  const script = readFileSync(join(folder, 'offline.js'), 'utf8');
+  // The list is made of strings such as "chapters/03-voting/index.html".
+  const strings = new Set(script.split('"'));
+
+  const unlisted = [...files.difference(strings)];
+
+  const isFile = (path) => statSync(join(folder, path)).isFile();
+  t.deepEqual(unlisted.filter(isFile), ['offline.js']);
 });
 
 test('no lesson sends its reader to a terminal for the exercise', async (t) => {

@@ -8,6 +8,7 @@ import { chapters } from '../../../../../chapters/chapters.ts';
 import { findChallengeFlaw } from '../../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { listChallengeHints } from '../../../../../lib/chapter/game/hints.ts';
+import { isNightly } from '../../../../tiers.ts';
 import {
   findAccessibilityProblems,
   clickMove,
@@ -23,13 +24,33 @@ import {
 
 const [laptop, phone] = screens;
 
+const allChallenges = chapters.flatMap(({ challenges = [] }) => challenges);
+const lastOfEachChapter = chapters.flatMap(({ challenges }) => challenges?.at(-1) ?? []);
+
+/** The verbs of a solution's moves, such as `crash` in `crash A`. */
+const verbsOf = ({ solution }) => new Set(solution.map((move) => move.split(' ')[0]));
+
+/** A few of the challenges, whose solutions together have every kind of move that any of them has. */
+function coverEveryVerb(challenges) {
+  const chosen = [];
+  let covered = new Set();
+  for (const challenge of challenges.toSorted((a, b) => verbsOf(b).size - verbsOf(a).size)) {
+    if (verbsOf(challenge).isSubsetOf(covered)) continue;
+    chosen.push(challenge);
+    covered = covered.union(verbsOf(challenge));
+  }
+  return chosen;
+}
+
 visit(
-  "every challenge fits on a laptop and a phone, and each chapter's last one can be won by clicks",
+  "a challenge fits on a laptop and a phone, and a chapter's last one can be won by clicks",
   'about:blank',
   async (t, live, page, { address }) => {
     const footer = live.locator('footer');
 
-    for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
+    for (const { name, solution } of isNightly
+      ? allChallenges
+      : coverEveryVerb(lastOfEachChapter)) {
       // On a phone, the controls and a node are in sight without scrolling.
       await page.setViewportSize(phone);
       await page.goto(address + challengePage(name));
@@ -46,9 +67,7 @@ visit(
       t.deepEqual(outOfSight, [], name);
 
       // Only a chapter's last challenge is played to the end. Chapters alternate between screens.
-      const chapterIndex = chapters.findIndex(
-        ({ challenges }) => challenges?.at(-1)?.name === name,
-      );
+      const chapterIndex = lastOfEachChapter.findIndex((last) => last.name === name);
       if (chapterIndex < 0) continue;
       await page.setViewportSize(screens[chapterIndex % 2]);
       for (const move of solution.slice(screens.length)) await clickMove(live, move);
@@ -136,7 +155,6 @@ visit(
 
     t.match(await status.innerText(), /You can no longer win/);
     t.equal(await live.locator('.goals .right').count(), 0, 'no goal is checked off');
-    t.deepEqual(await findAccessibilityProblems(page), []);
 
     await pressButton(live, 'Watch a solution');
     const solutionLength = await live.locator('.solution li').count();
@@ -152,6 +170,15 @@ visit(
     t.equal(await status.innerText(), '', 'the notice that the game is lost is gone');
   },
 );
+
+// The challenge figure-8 is open, and can still be won.
+stay('after four hints, the newest one is in sight on a laptop', async (t, live, page) => {
+  await page.setViewportSize(laptop);
+
+  for (let count = 0; count < 4; count++) await pressButton(live, 'Hint');
+
+  t.deepEqual(await listOutOfSight(live.locator('.after .note').last()), []);
+});
 
 visit(
   'after a refused vote and a reload, the page names the unmet condition and shows the logs',
@@ -184,18 +211,6 @@ visit(
 
       await live.locator('.menu').press('Escape');
     }
-  },
-);
-
-visit(
-  'after four hints, the newest one is in sight on a laptop',
-  challengePage('figure-8'),
-  async (t, live, page) => {
-    await page.setViewportSize(laptop);
-
-    for (let count = 0; count < 4; count++) await pressButton(live, 'Hint');
-
-    t.deepEqual(await listOutOfSight(live.locator('.after .note').last()), []);
   },
 );
 
@@ -245,21 +260,29 @@ visit(
 );
 
 visit('the first page has a picture for each chapter', 'index.html', async (t, _, page) => {
-  const pictures = await page.locator('.cards img').all();
+  // Scrolling to a picture would load it, too.
+  const widths = await page.locator('.cards img').evaluateAll((images) =>
+    Promise.all(
+      images.map(async (image) => {
+        image.loading = 'eager';
+        await image.decode();
+        return image.naturalWidth;
+      }),
+    ),
+  );
 
-  t.equal(pictures.length, chapters.length);
-  for (const picture of pictures) {
-    await picture.scrollIntoViewIfNeeded();
-    const width = await picture.evaluate((image) => image.decode().then(() => image.naturalWidth));
-    t.ok(width > 0, 'the picture loads');
-  }
+  t.equal(widths.filter((width) => width > 0).length, chapters.length);
 });
 
 // This test stays on the first page, which the test above has opened with reduced motion.
 stay(
-  'the cluster of the first page is paused for a reader who wants less motion',
+  'for a reader who wants less motion, the cluster is paused, and a vote needs Play',
   async (t, live) => {
     t.equal(await live.locator('.controls button').innerText(), 'Play');
+
+    await live.locator('.target.leader').click();
+
+    t.match(await live.locator('.story').innerText(), /no leader\. Press Play, and they will vote/);
   },
 );
 

@@ -21,6 +21,7 @@ import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { hasOutcomeFields } from '../../../../../lib/chapter/invitation.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/files/root.ts';
+import { sampleUnlessNightly } from '../../../../tiers.ts';
 import { allFigures, clickIn, commitsOldEntry, figuresOf, maxPresses } from './figures.ts';
 
 const figuresWithExperiments = async () =>
@@ -112,7 +113,8 @@ test('a figure invites the reader to click or switch only at the end of its stor
 });
 
 test('after an experiment or any other move, the way back leads to where the reader left the story', async (t) => {
-  for (const figure of await figuresWithExperiments()) {
+  // The way back is found in the same way in every figure.
+  for (const figure of sampleUnlessNightly(await figuresWithExperiments(), 3)) {
     const { name, original } = figure;
     // One reader does the experiment, which starts at the opening step.
     const duringExperiment = followPrompts(figure).slice(1);

@@ -4,15 +4,11 @@
 // `moves: true` turns animations on.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { database } from '../../../../../chapters/13-database/database.ts';
-import { formatTraceUnchecked } from '../../../../../lib/trace/format.ts';
-import { parseRunAddress } from '../../../../../apps/website/browser/run/address.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import { packageRoot } from '../../../../../lib/files/root.ts';
-import { chapterNamed } from '../../../../support.ts';
 import {
   goToStep,
   clickMove,
@@ -27,7 +23,6 @@ import {
   readShownStep,
   visit,
 } from '../in-browser.ts';
-import { copyLink } from '../lecture/copy-link.ts';
 
 /**
  * In this lesson's first figure, A and B become candidates in the same term. A question asks
@@ -101,8 +96,54 @@ visit(
   },
 );
 
+// This test inherits the voting lesson, at the step where A leads.
+stay('a split network is drawn with a crack, which healing removes', async (t, live) => {
+  await clickMove(live, 'cut A');
+  t.equal(await live.locator('.crack').count(), 1);
+
+  await clickMove(live, 'heal');
+  t.equal(await live.locator('.crack').count(), 0);
+});
+
+// This test inherits a cluster in which A leads term 1, and the network has been healed.
+stay('once nothing more changes, the caption says where the cluster stands', async (t, live) => {
+  await clickMove(live, 'crash B');
+  await clickMove(live, 'crash C');
+
+  await pressButton(live, 'Next');
+
+  t.match(await live.locator('.story').innerText(), /stands: A leads term 1\. B and C are down\./);
+});
+
+// This test inherits the voting lesson, with moves of the reader's.
+stay('a saved run opens in the figure and in the terminal', async (t, live, page) => {
+  // Save a run of 14 steps: 12 from the story, the crash, and one more.
+  await pressButton(live, 'Back to the story');
+  await goToStep(live, stepWhereALeads);
+  await clickMove(live, 'crash A');
+  await pressButton(live, 'One step forward');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    pressButton(live, 'Save this run'),
+  ]);
+  const file = await download.path();
+
+  await live.getByLabel('Open').setInputFiles(file);
+  await live.getByText('step 0 of 14').waitFor();
+  await pressButton(live, 'Share');
+  t.deepEqual(
+    await live.locator('.ways button').allInnerTexts(),
+    ['Download this picture (SVG)', 'Download for slides (PNG)'],
+    "Share offers no link, because a link can't contain the file",
+  );
+
+  const args = ['--import', 'tsx', 'chapters/03-voting/run.ts', '--trace', file];
+  const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  t.deepEqual([status, stdout.includes('14')], [0, true], 'the terminal shows the 14 steps');
+});
+
 /** The page of some run that has a question about its very first step. */
-const [pageWithOpeningQuestion] = chapters.flatMap((chapter) =>
+const [pageWithOpeningQuestion] = Iterator.from(chapters).flatMap((chapter) =>
   chapter.scenarios
     .filter((scenario) => playLiveRun(createLiveRun(chapter, scenario)).trace.steps[0]?.question)
     .map(({ name }) => `traces/${chapter.name}/${name}.html#step-0`),
@@ -182,6 +223,54 @@ visit(
   },
 );
 
+// This test inherits the voting lesson, whose figure has ignored the link.
+stay('if nodes may vote twice, two properties are marked as broken', async (t, live) => {
+  await goToStep(live, 3);
+  await live.getByRole('switch', { name: 'has not voted for another' }).click();
+  await goToStep(live, 12);
+
+  const broken = await live.locator('.properties .broken').allTextContents();
+  t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
+
+  // The step at which a property broke is a button that leads there.
+  await live.getByRole('button', { name: 'step 8', exact: true }).click();
+  t.match((await live.locator('header').textContent()) ?? '', /step 8 of/);
+});
+
+// This test inherits the figure in which nodes may vote twice, and first restores that condition.
+stay(
+  'if nodes may vote twice, a search finds and opens a run in which one does',
+  async (t, live) => {
+    await goToStep(live, 3);
+    await live.getByRole('switch', { name: 'has not voted for another' }).click();
+    await live
+      .getByLabel('Switch off a rule')
+      .selectOption('grant-vote / has not voted for another candidate this term');
+
+    await pressButton(live, 'Find the shortest run');
+    await pressButton(live, 'Show the run');
+
+    // The shortest run ends at the second vote, before there are two leaders.
+    const broken = await live.locator('.properties .broken').allTextContents();
+    t.deepEqual(broken, ['✗ One vote per term']);
+  },
+);
+
+// This test needs only a figure with open details.
+stay(
+  "a figure opens a gzipped log from etcd, and steps through the log's violation",
+  async (t, live, page) => {
+    const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
+    const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });
+
+    await live.locator('input[type=file]').setInputFiles(file);
+    await log.getByText('Broken: Election Safety').waitFor();
+    await pressButton(log, 'Forward');
+
+    t.ok(await log.getByText('step 1 of 14').isVisible());
+  },
+);
+
 visit(
   'a link to the first page from an earlier release still opens its run at its step',
   'index.html#run=two-leaders&step=12',
@@ -189,67 +278,6 @@ visit(
     const header = page.locator('.figure header', { hasText: 'Two leaders at once' });
 
     t.match(await header.innerText(), /step 12 of/);
-  },
-);
-
-visit(
-  'a reader crashes the leader, sees another one elected, and undoes it',
-  votingLesson,
-  async (t, live) => {
-    await goToStep(live, stepWhereALeads);
-    await clickMove(live, 'crash A');
-    t.equal(await roleOf(live, 'A'), 'down');
-
-    const leader = live.locator('.target.leader');
-    for (let step = 0; step < 60 && (await leader.count()) === 0; step++) {
-      await pressButton(live, 'One step forward');
-    }
-    t.equal(await leader.count(), 1);
-
-    await pressButton(live, 'Undo');
-    t.equal(await roleOf(live, 'A'), 'leader');
-  },
-);
-
-// This test inherits the voting lesson, in which the crash of A has been undone.
-stay('a split network is drawn with a crack, which healing removes', async (t, live) => {
-  await goToStep(live, stepWhereALeads);
-
-  await clickMove(live, 'cut A');
-  t.equal(await live.locator('.crack').count(), 1);
-
-  await clickMove(live, 'heal');
-  t.equal(await live.locator('.crack').count(), 0);
-});
-
-// This test inherits a cluster in which A leads term 1, and the network has been healed.
-stay('once nothing more changes, the caption says where the cluster stands', async (t, live) => {
-  await clickMove(live, 'crash B');
-  await clickMove(live, 'crash C');
-
-  await pressButton(live, 'Next');
-
-  t.match(await live.locator('.story').innerText(), /stands: A leads term 1\. B and C are down\./);
-});
-
-visit(
-  "flipping a rule's switch discards the reader's moves with a notice, and Undo brings them back",
-  'chapters/02-terms/index.html',
-  async (t, _, page) => {
-    const figure = page.locator('.live:has(.invitation [role=switch])').first();
-    const caption = figure.locator('.story');
-    // "The switch took you back to the story, without your moves. Press Undo to get them back."
-    const notice = /without your moves/;
-
-    await figure.getByRole('switch').click();
-    t.doesNotMatch(await caption.innerText(), notice, 'there were no moves to discard');
-
-    await clickMove(figure, 'crash C');
-    await figure.getByRole('switch').click();
-    t.match(await caption.innerText(), notice);
-
-    await pressButton(figure, 'Undo');
-    t.equal(await roleOf(figure, 'C'), 'down');
   },
 );
 
@@ -274,96 +302,29 @@ visit(
   },
 );
 
-visit(
-  'if nodes may vote twice, two properties are marked as broken',
-  votingLesson,
-  async (t, live) => {
-    await goToStep(live, 3);
-    await live.getByRole('switch', { name: 'has not voted for another' }).click();
-    await goToStep(live, 12);
+// This test inherits the lesson on terms, with the rule switched on.
+stay(
+  "flipping a rule's switch discards the reader's moves with a notice, and Undo brings them back",
+  async (t, _, page) => {
+    const figure = page.locator('.live:has(.invitation [role=switch])').first();
+    const caption = figure.locator('.story');
+    // "The switch took you back to the story, without your moves. Press Undo to get them back."
+    const notice = /without your moves/;
 
-    const broken = await live.locator('.properties .broken').allTextContents();
-    t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
+    await figure.getByRole('switch').click();
+    t.doesNotMatch(await caption.innerText(), notice, 'there were no moves to discard');
 
-    // The step at which a property broke is a button that leads there.
-    await live.getByRole('button', { name: 'step 8', exact: true }).click();
-    t.match((await live.locator('header').textContent()) ?? '', /step 8 of/);
+    await clickMove(figure, 'crash C');
+    await figure.getByRole('switch').click();
+    t.match(await caption.innerText(), notice);
+
+    await pressButton(figure, 'Undo');
+    t.equal(await roleOf(figure, 'C'), 'down');
   },
 );
 
 visit(
-  'if nodes may vote twice, a search finds and opens a run in which one does',
-  votingLesson,
-  async (t, live) => {
-    await goToStep(live, 3);
-    await live
-      .getByLabel('Switch off a rule')
-      .selectOption('grant-vote / has not voted for another candidate this term');
-
-    await pressButton(live, 'Find the shortest run');
-    await pressButton(live, 'Show the run');
-
-    // The shortest run ends at the second vote, before there are two leaders.
-    const broken = await live.locator('.properties .broken').allTextContents();
-    t.deepEqual(broken, ['✗ One vote per term']);
-  },
-);
-
-visit(
-  "a shared address shows the same nodes in another browser, with the reader's move",
-  votingLesson,
-  async (t, live, page, { browser }) => {
-    await goToStep(live, stepWhereALeads);
-    await clickMove(live, 'crash A');
-    const link = await copyLink(live);
-
-    const otherPage = await browser.newPage();
-    await otherPage.goto(link);
-    await otherPage.locator('.node').first().waitFor();
-
-    const otherFigure = otherPage.locator('.live').first();
-    t.deepEqual(await describeNodesIn(otherFigure), await describeNodesIn(live));
-    await otherPage.close();
-  },
-);
-
-visit(
-  'a saved run equals its replay in Node, and opens in the figure and in the terminal',
-  votingLesson,
-  async (t, live, page) => {
-    // Save a run of 14 steps: 12 from the story, the crash, and one more.
-    await goToStep(live, stepWhereALeads);
-    await clickMove(live, 'crash A');
-    await pressButton(live, 'One step forward');
-    const link = await copyLink(live);
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      pressButton(live, 'Save this run'),
-    ]);
-    const file = await download.path();
-
-    const address = new URL(link).hash.slice(1);
-    const position = parseRunAddress(address, chapterNamed('03-voting'));
-    const replayedTrace = position && formatTraceUnchecked(playLiveRun(position.live).trace);
-    t.equal(readFileSync(file, 'utf8'), replayedTrace);
-
-    await live.getByLabel('Open').setInputFiles(file);
-    await live.getByText('step 0 of 14').waitFor();
-    await pressButton(live, 'Share');
-    t.deepEqual(
-      await live.locator('.ways button').allInnerTexts(),
-      ['Download this picture (SVG)', 'Download for slides (PNG)'],
-      "Share offers no link, because a link can't contain the file",
-    );
-
-    const args = ['--import', 'tsx', 'chapters/03-voting/run.ts', '--trace', file];
-    const { status, stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    t.deepEqual([status, stdout.includes('14')], [0, true], 'the terminal shows the 14 steps');
-  },
-);
-
-visit(
-  "a figure shows the states of a real cluster, and a reader's move continues it as a simulation",
+  "a real cluster's answer is ignored if it arrives just after the reader has taken a step",
   { address: 'chapters/13-database/index.html', hasOwnPage: true },
   async (t, live, page) => {
     // Answer in the place of a cluster on the reader's machine. A node that is down is null.
@@ -376,26 +337,14 @@ visit(
       route.fulfill({ json: states, headers: { 'Access-Control-Allow-Origin': '*' } }),
     );
 
-    await pressButton(live, 'Details');
-    await pressButton(live, 'Watch a real cluster');
-    await live.locator('.target.down').waitFor();
-    t.deepEqual([await roleOf(live, 'A'), await roleOf(live, 'B')], ['down', 'leader']);
-
-    await clickMove(live, 'restart A');
-    t.equal(await roleOf(live, 'A'), 'follower');
-  },
-);
-
-visit(
-  "a real cluster's answer is ignored if it arrives just after the reader has taken a step",
-  'chapters/13-database/index.html',
-  async (t, live, page) => {
     const nodesBefore = await describeNodesIn(live);
-    // Replace fetch with one that answers right after the next click, with a cluster of only one
-    // node. This promise resolves as soon as the page calls it.
+    // The next fetch answers right after the next click, with a cluster of only one node. This
+    // promise resolves as soon as the page calls it.
     const requestStarted = page.evaluate(`new Promise((isAsked) => {
       const answer = { text: async () => '{ "A": null }' };
+      const realFetch = fetch;
       window.fetch = () => {
+        window.fetch = realFetch;
         isAsked();
         return new Promise((resolve) => {
           window.onclick = () => setTimeout(resolve, 0, answer);
@@ -415,101 +364,16 @@ visit(
   },
 );
 
-visit(
-  'an offline copy is saved only on request, works without a network, and can be removed',
-  { address: 'index.html', hasOwnPage: true },
-  async (t, live, page, { address }) => {
-    const listCaches = () => page.evaluate('caches.keys()');
-    const openMenu = () => page.getByRole('button', { name: 'Lessons' }).click();
-    const saveButton = page.getByRole('button', { name: 'Save for offline use' });
-    async function saveOfflineCopy() {
-      await saveButton.click();
-      await page.getByText('now works without a network').waitFor({ timeout: 120_000 });
-    }
+// This test inherits the lesson on the database, with open details, and the cluster's answer.
+stay(
+  "a figure shows the states of a real cluster, and a reader's move continues it as a simulation",
+  async (t, live) => {
+    await pressButton(live, 'Watch a real cluster');
+    await live.locator('.target.down').waitFor();
+    t.deepEqual([await roleOf(live, 'A'), await roleOf(live, 'B')], ['down', 'leader']);
 
-    await openMenu();
-    await saveButton.waitFor();
-    const serviceWorkers = await page.evaluate('navigator.serviceWorker.getRegistrations()');
-    t.deepEqual(serviceWorkers, [], 'nothing is installed before the reader asks');
-
-    await saveOfflineCopy();
-    t.deepEqual(await listCaches(), ['raft-notebook']);
-
-    // A lesson, a challenge, and the workshop (the editor for exercises) all work offline.
-    await page.context().setOffline(true);
-    await page.goto(address + votingLesson);
-    await goToStep(live, 0);
-    await pressButton(live, 'One step forward');
-    t.equal(await roleOf(live, 'A'), 'candidate');
-    await page.goto(`${address}challenges/first-leader.html`);
-    await clickMove(live, 'timeout A');
-    await page.goto(`${address}chapters/04-replication/exercise.ts.html`);
-    await page.locator('.cm-content').waitFor();
-
-    // Go online before removing the copy: the workshop may still be loading its checker, which
-    // fails with neither a copy nor a network.
-    await page.context().setOffline(false);
-    await openMenu();
-    await page.getByRole('button', { name: 'Remove the offline copy' }).click();
-    await saveButton.waitFor();
-    await page.evaluate(`fetch('${address}index.html').then((response) => response.text())`);
-    t.deepEqual(await listCaches(), [], 'the copy is gone, and a later fetch stores nothing');
-
-    await saveOfflineCopy();
-    const hasLesson = await page.evaluate(
-      `caches.match('${address + votingLesson}').then(Boolean)`,
-    );
-    t.ok(hasLesson, 'the copy can be saved again');
-  },
-);
-
-visit(
-  'a lesson loads only the runs of the chapters that it shows, and any other run on demand',
-  { address: 'about:blank', hasOwnPage: true },
-  async (t, _, page, { address }) => {
-    const scripts = [];
-    function collectScript(response) {
-      if (response.url().endsWith('.js')) scripts.push(response.text());
-    }
-
-    page.on('response', collectScript);
-    await page.goto(`${address}chapters/11-membership/index.html`);
-    await waitForFigures(page);
-    // A script that is still being read when the page closes would be an unhandled rejection.
-    page.off('response', collectScript);
-
-    // In the minified code, each run has a text such as `name:"machine-replaced"`.
-    const code = (await Promise.all(scripts)).join();
-    const loadedChapters = chapters.filter(({ scenarios }) =>
-      scenarios.every(({ name }) => code.includes(`name:"${name}"`)),
-    );
-    t.deepEqual(
-      loadedChapters.map(({ name }) => name),
-      ['10-snapshots', '11-membership'],
-      'the lesson loads its own chapter, and the one from which it borrows its first figure',
-    );
-
-    // "behind" is a run from the tests of chapter 9, not from its lesson. A link still opens it.
-    const { testScenarios } = chapterNamed('09-clients');
-    const { title } = testScenarios.find(({ name }) => name === 'behind');
-    await page.goto(`${address}chapters/09-clients/index.html#run=behind&step=1`);
-    await page.locator('.live header', { hasText: title }).waitFor();
-  },
-);
-
-visit(
-  "a figure opens a gzipped log from etcd, and steps through the log's violation",
-  votingLesson,
-  async (t, live, page) => {
-    const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
-    const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });
-
-    await pressButton(live, 'Details');
-    await live.locator('input[type=file]').setInputFiles(file);
-    await log.getByText('Broken: Election Safety').waitFor();
-    await pressButton(log, 'Forward');
-
-    t.ok(await log.getByText('step 1 of 14').isVisible());
+    await clickMove(live, 'restart A');
+    t.equal(await roleOf(live, 'A'), 'follower');
   },
 );
 

@@ -32,11 +32,17 @@ async function createFigure(lesson: string, markerText: string) {
   };
 }
 
-/** The figures of a lesson such as `03-voting`, in the order of the page. */
-export function figuresOf(lesson: string) {
+/** A run is played once for each object that describes it, so all tests get the same objects. */
+const figuresByLesson = new Map();
+
+function createFigures(lesson: string) {
   const markers = [...readPackageFile(lessonFile(lesson)).matchAll(markerLine)];
   return Promise.all(markers.map(([, markerText]) => createFigure(lesson, markerText)));
 }
+
+/** The figures of a lesson such as `03-voting`, in the order of the page. */
+export const figuresOf = (lesson: string) =>
+  figuresByLesson.getOrInsertComputed(lesson, createFigures);
 
 export async function allFigures() {
   const lessons = [...chapters.map(({ name }) => name), 'overview'];

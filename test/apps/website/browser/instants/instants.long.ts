@@ -56,6 +56,14 @@ visit(
     t.deepEqual(await listOutOfSight(stale, ...dots), []);
     t.deepEqual(await findAccessibilityProblems(page, "'.instants'"), []);
 
+    await page.reload();
+    const lateWrite = stale.getByRole('slider').nth(1);
+    t.equal(
+      await lateWrite.inputValue(),
+      await lateWrite.getAttribute('max'),
+      'the dots survive a reload',
+    );
+
     // In the lesson opened from a file, the mouse drags Ann's read to the start of its bar.
     await page.goto(`${pathToFileURL(folder).href}/${lesson}`);
     await stale.evaluate((element) => element.scrollIntoView());

@@ -3,6 +3,7 @@
 // and which entries are safe. A log is written as its entries' terms. The grid starts with the
 // paper's Figure 8 (c): S1: 1 2 4, S2: 1 2, S3: 1 2, S4: 1, S5: 1 3.
 
+import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { logPresets } from '../../../../../apps/website/browser/logs/presets.ts';
 import { generatePracticeProblem } from '../../../../../lib/log-puzzles/practice.ts';
@@ -11,6 +12,7 @@ import {
   listOutOfSight,
   pressButton,
   screens,
+  stay,
   visit,
 } from '../in-browser.ts';
 
@@ -102,7 +104,8 @@ visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => 
   }
 });
 
-visit('typed logs survive a reload, even with an error', address, async (t, _, page) => {
+// This test and the next need only the open page.
+stay('typed logs survive a reload, even with an error', async (t, _, page) => {
   const grid = gridIn(page);
   const copyButton = grid.getByRole('button', { name: 'Copy a link' });
 
@@ -119,46 +122,24 @@ visit('typed logs survive a reload, even with an error', address, async (t, _, p
   t.deepEqual(await grid.locator('.term:not(.new)').allInnerTexts(), ['1', '2', '1']);
 });
 
-visit(
-  'an edit of linked logs survives a reload, and the link still shows its logs in that tab',
-  `${address}#logs=1.2_1&nodes=2`,
-  async (t, _, page) => {
-    const grid = gridIn(page);
-    const link = page.url();
+stay('typed digits form one term, up to the limit of 20', async (t, _, page) => {
+  const grid = gridIn(page);
+  await grid.getByRole('textbox').fill('1, 1');
+  await pressButton(grid, 'A, index 1');
 
-    await grid.getByRole('textbox').fill('1 3, 1');
-    await page.reload();
-    t.equal(await readLogsText(grid), '1 3, 1');
+  await page.keyboard.type('1 1 24 9 10 12 20');
 
-    await page.goto(link);
-    await grid.getByRole('button', { name: 'A, index 2: term 2' }).waitFor();
-    t.equal(await readLogsText(grid), '1 2, 1');
-  },
-);
+  t.equal(await readLogsText(grid), '1 1 2 4 9 10 12 20, 1');
+});
 
-visit(
-  'a link to a practice problem shows that problem again after the next one',
-  `${address}#problem=7`,
-  async (t, _, page) => {
-    const practice = page.getByRole('region', { name: 'Practice' });
-    const link = page.url();
-    await pressButton(practice, 'Next problem');
-    await practice.getByText('Problem 8').waitFor();
-
-    await page.goto(link);
-
-    await practice.getByText('Problem 7').waitFor();
-    t.equal(page.url(), link);
-  },
-);
-
-/** Presses Next until the caption matches, but at most 30 times. Returns the last caption. */
-async function pressNextUntil(live, pattern: RegExp) {
-  const readCaption = () => live.locator('.caption').innerText();
-  for (let press = 0; press < 30 && !pattern.test(await readCaption()); press++) {
-    await pressButton(live, 'Next');
+/** Runs in the browser. Presses Next until the caption matches, but at most 30 times. */
+async function pressNextUntil(live: HTMLElement, pattern: RegExp) {
+  const caption = () => live.querySelector<HTMLElement>('.caption').innerText;
+  for (let press = 0; press < 30 && !pattern.test(caption()); press++) {
+    live.querySelector<HTMLElement>('footer .main').click();
+    await new Promise((resolve) => setTimeout(resolve));
   }
-  return readCaption();
+  return caption();
 }
 
 visit(
@@ -189,7 +170,7 @@ visit(
       t.match(await page.locator('.log-answer').innerText(), reason);
 
       await pressButton(grid, 'Show me');
-      const caption = await pressNextUntil(live, finalCaption);
+      const caption = await live.evaluate(pressNextUntil, finalCaption);
       t.match(caption, finalCaption);
     }
 
@@ -260,11 +241,24 @@ visit(
   },
 );
 
+// The page was opened with the link to problem 1, and has gone on to later ones.
+stay('a link to a practice problem shows that problem again', async (t, _, page, notebook) => {
+  const link = `${notebook.address}${address}#problem=1`;
+  const firstProblem = page.getByRole('region', { name: 'Practice' }).getByText(/Problem 1\b/);
+  t.equal(await firstProblem.count(), 0);
+
+  await page.goto(link);
+
+  await firstProblem.waitFor();
+  t.equal(page.url(), link);
+});
+
 visit(
   "the grid works on a phone, opened from a file, and the lesson doesn't load its script",
-  'chapters/06-partitions/index.html',
-  async (t, _, lesson, { browser, folder }) => {
-    t.equal(await lesson.locator('script[src$="logs.js"]').count(), 0);
+  'about:blank',
+  async (t, _, __, { browser, folder }) => {
+    const loadsScript = (file) => readFileSync(`${folder}/${file}`, 'utf8').includes('logs.js"');
+    t.deepEqual([address, 'chapters/06-partitions/index.html'].map(loadsScript), [true, false]);
 
     const [, phone] = screens;
     const page = await browser.newPage({ viewport: phone, hasTouch: true, isMobile: true });
@@ -296,13 +290,3 @@ visit(
     await page.close();
   },
 );
-
-visit('typed digits form one term, up to the limit of 20', address, async (t, _, page) => {
-  const grid = gridIn(page);
-  await grid.getByRole('textbox').fill('1, 1');
-  await pressButton(grid, 'A, index 1');
-
-  await page.keyboard.type('1 1 24 9 10 12 20');
-
-  t.equal(await readLogsText(grid), '1 1 2 4 9 10 12 20, 1');
-});

@@ -3,7 +3,7 @@
 
 import type { Page } from 'playwright-core';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
-import { readShownStep, sliderOf, tabTo, visit } from '../in-browser.ts';
+import { pressButton, readShownStep, sliderOf, stay, tabTo, visit } from '../in-browser.ts';
 
 const votingRun = 'chapters/03-voting/index.html#run=one-vote-a-term&step=0';
 
@@ -46,8 +46,11 @@ visit(
   },
 );
 
-visit('the last Undo, and closing the details, lead to Next', votingRun, async (t, _, page) => {
+// The figure is at its end.
+stay('the last Undo, and closing the details, lead to Next', async (t, _, page) => {
   const live = page.locator('.live', { hasText: /step \d+ of/ });
+  await pressButton(live, 'Again');
+
   // Open the menu of node A, and make its first move.
   await live.locator('[data-target=A]').press('Enter');
   await page.keyboard.press('Enter');
@@ -60,6 +63,17 @@ visit('the last Undo, and closing the details, lead to Next', votingRun, async (
   await live.locator('.details').getByRole('button').first().press('w');
   t.equal(await live.locator('.details').count(), 0);
   t.equal(await readFocus(page), 'Next');
+});
+
+// This test needs only the open figure.
+stay('a focus that the reader has clicked away is left alone', async (t, _, page) => {
+  const live = page.locator('.live', { hasText: /step \d+ of/ });
+  await live.locator('.main').focus();
+
+  await live.locator('.name strong').click();
+  await live.locator('.main').dispatchEvent('click');
+
+  t.equal(await readFocus(page), 'outside');
 });
 
 visit(
@@ -91,13 +105,3 @@ visit(
     t.equal(await readFocus(page), 'A');
   },
 );
-
-visit('a focus that the reader has clicked away is left alone', votingRun, async (t, _, page) => {
-  const live = page.locator('.live', { hasText: /step \d+ of/ });
-  await live.locator('.main').focus();
-
-  await live.locator('.name strong').click();
-  await live.locator('.main').dispatchEvent('click');
-
-  t.equal(await readFocus(page), 'outside');
-});

@@ -4,11 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chapters } from '../../../../../chapters/chapters.ts';
+import { chapterNamed } from '../../../../support.ts';
+import { sampleUnlessNightly } from '../../../../tiers.ts';
 import {
   openDetails,
   openEditorInNewTab,
   openWhatBreaks,
   pressButton,
+  readShownStep,
   visit,
   waitForFigures,
 } from '../in-browser.ts';
@@ -24,16 +27,17 @@ const markers = {
   siteSearch: 'MiniSearch',
 };
 
-/** Returns a function that lists the parts in the scripts that the page has fetched since. */
-function watchLoadedParts(page, folder) {
-  const scripts = [];
+/** Returns a function that returns the text of all scripts that the page has fetched since. */
+function watchScripts(page, folder) {
+  let code = '';
   page.on('request', (request) => {
     const { pathname } = new URL(request.url());
-    if (pathname.endsWith('.js')) scripts.push(readFileSync(join(folder, pathname), 'utf8'));
+    if (pathname.endsWith('.js')) code += readFileSync(join(folder, pathname), 'utf8');
   });
-  return () =>
-    Object.keys(markers).filter((part) => scripts.some((text) => text.includes(markers[part])));
+  return () => code;
 }
+
+const listPartsIn = (code) => Object.keys(markers).filter((part) => code.includes(markers[part]));
 
 /** Opens a page in another tab, where a failed download is no error of the test. */
 async function openInNewTab(page, url) {
@@ -57,25 +61,61 @@ visit(
   'no lesson loads the rubrics or a search before the first click',
   blank,
   async (t, _, page, { address, folder }) => {
-    const listLoadedParts = watchLoadedParts(page, folder);
+    const readLoadedCode = watchScripts(page, folder);
 
-    for (const { name } of chapters) {
+    for (const { name } of sampleUnlessNightly(chapters, 3)) {
       await page.goto(`${address}chapters/${name}/index.html`, { waitUntil: 'networkidle' });
 
-      t.deepEqual(listLoadedParts(), [], name);
+      t.deepEqual(listPartsIn(readLoadedCode()), [], name);
     }
   },
 );
 
 visit(
-  'a lesson loads each of those parts when the reader asks for it',
+  'a lesson loads only the runs of the chapters that it shows, and any other run on demand',
+  blank,
+  async (t, _, page, { address, folder }) => {
+    const readLoadedCode = watchScripts(page, folder);
+
+    await page.goto(`${address}chapters/11-membership/index.html`);
+    await waitForFigures(page);
+
+    // In the minified code, each run has a text such as `name:"machine-replaced"`.
+    const loadedChapters = chapters.filter(({ scenarios }) =>
+      scenarios.every(({ name }) => readLoadedCode().includes(`name:"${name}"`)),
+    );
+    t.deepEqual(
+      loadedChapters.map(({ name }) => name),
+      ['10-snapshots', '11-membership'],
+      'the lesson loads its own chapter, and the one from which it borrows its first figure',
+    );
+
+    // "behind" is a run from the tests of chapter 9, not from its lesson. A link still opens it.
+    const { title } = chapterNamed('09-clients').testScenarios.find(
+      ({ name }) => name === 'behind',
+    );
+    await page.goto(`${address}chapters/09-clients/index.html#run=behind&step=1`);
+    t.equal(await readShownStep(page.getByRole('article', { name: title, exact: true })), 1);
+  },
+);
+
+visit(
+  'a lesson loads the rubrics and each search when the reader asks, and says that a run is loading',
   blank,
   async (t, live, page, { address, folder }) => {
-    const listLoadedParts = watchLoadedParts(page, folder);
+    const readLoadedCode = watchScripts(page, folder);
+    const listLoadedParts = () => listPartsIn(readLoadedCode());
     await page.goto(address + lesson);
+    await waitForFigures(page);
+    const heldRequest = new Promise((resolve) => {
+      void page.route('**/broken-run-picker-*.js', resolve);
+    });
 
     await openWhatBreaks(page, 'what-breaks.html#grant-vote');
+    await page.getByText('Loading the run…').waitFor();
+    await (await heldRequest).continue();
     await page.locator('.broken-run .live').waitFor();
+    t.equal(await page.getByText('Loading the run…').count(), 0);
     t.deepEqual(listLoadedParts(), ['rubrics']);
 
     await page.getByRole('searchbox').fill('quorum');
@@ -88,24 +128,6 @@ visit(
     await workerStarted;
     await live.getByText(/[1-9][\d,]* states searched|nothing breaks/).waitFor();
     t.deepEqual(listLoadedParts(), Object.keys(markers));
-  },
-);
-
-visit(
-  'a click on what breaks shows that the run is loading, and then opens it',
-  { address: lesson, hasOwnPage: true },
-  async (t, _, page) => {
-    await waitForFigures(page);
-    const heldRequest = new Promise((resolve) => {
-      void page.route('**/broken-run-picker-*.js', resolve);
-    });
-
-    await openWhatBreaks(page, 'what-breaks.html#grant-vote');
-    await page.getByText('Loading the run…').waitFor();
-    await (await heldRequest).continue();
-    await page.locator('.broken-run .live').waitFor();
-
-    t.equal(await page.getByText('Loading the run…').count(), 0);
   },
 );
 

@@ -4,7 +4,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
-import { clickMove, describeNodesIn, newPage, pressButton, visit } from '../in-browser.ts';
+import { clickMove, describeNodesIn, newPage, pressButton, stay, visit } from '../in-browser.ts';
 import { copyLink } from '../lecture/copy-link.ts';
 
 const challenge = challengePage('vote-twice');
@@ -24,28 +24,27 @@ async function navigate(page: Page, script: string): Promise<void> {
   await page.locator('.live').first().waitFor();
 }
 
-for (const moves of [[firstMove, ...laterMoves], []]) {
-  visit(
-    `a game of ${moves.length} moves survives copying a link to the solution, and a reload`,
-    challenge,
-    async (t, live, page) => {
-      for (const move of moves) await clickMove(live, move);
-      await pressButton(live, 'Watch a solution');
-      const solutionLength = await live.locator('.solution li').count();
-      for (let press = 0; press < solutionLength; press++) await pressButton(live, 'Next');
-
-      await copyLink(live);
-      await pressButton(live, 'Back to my game');
-      await page.reload();
-
-      t.equal(await readMoveCount(live), String(moves.length));
-    },
-  );
+/** Begins to watch the solution, copies a link to it, and returns to the game. */
+async function copyLinkToSolution(live: Locator): Promise<void> {
+  for (const button of ['Watch a solution', 'Next', 'Next']) await pressButton(live, button);
+  await copyLink(live);
+  await pressButton(live, 'Back to my game');
 }
 
 visit(
-  'a link to an earlier move shows that move in the same tab, and Back returns to the game',
+  'an empty game survives copying a link to the solution, and a reload',
   challenge,
+  async (t, live, page) => {
+    await copyLinkToSolution(live);
+    await page.reload();
+
+    t.equal(await readMoveCount(live), '0');
+  },
+);
+
+// The challenge is open, without moves.
+stay(
+  'a link to an earlier move shows that move in the same tab, and Back returns to the game',
   async (t, live, page) => {
     await clickMove(live, firstMove);
     const link = await copyLink(live);
@@ -59,36 +58,22 @@ visit(
   },
 );
 
-visit('moves survive a link within the page, and a reload', challenge, async (t, live, page) => {
-  await clickMove(live, firstMove);
-
-  await page.goto(new URL('#challenge', page.url()).href);
-  await page.reload();
-
-  t.equal(await readMoveCount(live), '1');
-});
-
-visit(
-  "a figure's link shows the shared moment in the same tab, after a further move",
-  votingLesson,
+// The game has three moves.
+stay(
+  'moves survive copying a link to the solution, a link within the page, and a reload',
   async (t, live, page) => {
-    const link = await copyLink(live);
-    const sharedNodes = await describeNodesIn(live);
-    await clickMove(live, 'crash A');
-    t.notDeepEqual(await describeNodesIn(live), sharedNodes);
+    await copyLinkToSolution(live);
+    await page.goto(new URL('#challenge', page.url()).href);
+    await page.reload();
 
-    await navigate(page, `location.assign('${link}')`);
-
-    t.deepEqual(await describeNodesIn(live), sharedNodes);
+    t.equal(await readMoveCount(live), '3');
   },
 );
 
-visit(
+// The game still has three moves.
+stay(
   "Undo takes back Start over, and the front page's Continue leads back to the moves",
-  challenge,
   async (t, live, page, { address }) => {
-    for (const move of [firstMove, ...laterMoves]) await clickMove(live, move);
-
     await pressButton(live, 'Start over');
     await page.reload();
     t.equal(await readMoveCount(live), '0');
@@ -139,15 +124,17 @@ visit(
     const openingNodes = await describeNodesIn(live);
     await clickMove(live, 'crash A');
     const link = await copyLink(live);
+    const linkedNodes = await describeNodesIn(live);
     await clickMove(live, 'crash B');
     const nodes = await describeNodesIn(live);
+    t.notDeepEqual(nodes, linkedNodes);
 
     await page.evaluate(`location.hash = document.querySelector('main h2').id`);
     await page.goBack();
     t.deepEqual(await describeNodesIn(live), nodes);
 
     await navigate(page, `location.assign('${link}')`);
-    t.notDeepEqual(await describeNodesIn(live), nodes);
+    t.deepEqual(await describeNodesIn(live), linkedNodes, 'the link shows the shared moment');
     await navigate(page, 'history.back()');
     await page.reload();
     t.deepEqual(await describeNodesIn(live), nodes);
@@ -256,12 +243,14 @@ visit(
 
     await page.goto(link);
     await grid.getByRole('button', { name: 'A, index 2: term 2' }).waitFor();
+    t.equal(await field.inputValue(), '1 2, 1');
     await page.goBack();
     await grid.getByRole('button', { name: 'A, index 2: term 3' }).waitFor();
   },
 );
 
-visit('a practice problem and its answer survive a reload', logsPage, async (t, _, page) => {
+// The page with the logs is open.
+stay('a practice problem and its answer survive a reload', async (t, _, page) => {
   const practice = page.getByRole('region', { name: 'Practice' });
   await practice.locator('input').first().check();
   await pressButton(practice, 'Check my answer');
@@ -272,19 +261,6 @@ visit('a practice problem and its answer survive a reload', logsPage, async (t, 
 
   t.equal(await practice.innerText(), text);
 });
-
-visit(
-  "a linearizability puzzle's dots survive a reload",
-  'chapters/09-clients/index.html',
-  async (t, _, page) => {
-    const dot = page.locator('.instants input').first();
-    await dot.press('End');
-
-    await page.reload();
-
-    t.equal(await dot.inputValue(), await dot.getAttribute('max'));
-  },
-);
 
 visit(
   "a tab of release 0.15.0 keeps a challenge's moves and typed logs",

@@ -23,36 +23,10 @@ const speedUp = (page) => page.getByLabel('Speed').selectOption('20');
 const stepSliderIn = (page) => page.getByRole('slider', { name: 'Step' });
 
 visit(
-  'the slider rewinds and replays the run, and a move after a rewind discards the later steps',
-  { address: 'playground.html', moves: true },
-  async (t, _, page) => {
-    const slider = stepSliderIn(page);
-    await speedUp(page);
-    await page.locator('.target.leader').waitFor();
-    await pressButton(page, 'Pause');
-    await clickMove(page, 'crash A');
-    const stepOfCrash = await slider.inputValue();
-    const nodesAfterCrash = await describeNodesIn(page);
-
-    await pressButton(page, 'One step back');
-    t.equal(await page.locator('.target.down').count(), 0, 'A has not crashed yet');
-
-    await slider.fill('0');
-    t.equal(await page.locator('.target.leader').count(), 0, 'there is no leader yet');
-
-    await slider.fill(stepOfCrash);
-    t.deepEqual(await describeNodesIn(page), nodesAfterCrash);
-
-    await slider.fill('2');
-    await clickMove(page, 'crash B');
-    t.equal(await slider.getAttribute('max'), '3', 'the run now ends with that crash');
-  },
-);
-
-visit(
-  'the slider marks crashes and elections, and a mark leads to its step',
+  'the slider marks crashes and elections, rewinds and replays, and a move discards the later steps',
   { address: pausedAtStart, moves: true },
   async (t, _, page) => {
+    const slider = stepSliderIn(page);
     const marks = page.locator('.slider button');
     async function playUntilMarkCount(count: number) {
       await pressButton(page, 'Play');
@@ -81,12 +55,23 @@ visit(
     const leaderCount = await page.locator('.target.leader').count();
     t.deepEqual([role, leaderCount], ['down', 0], 'the leader is down, and has no successor yet');
 
+    const stepOfCrash = await slider.inputValue();
+    const nodesAfterCrash = await describeNodesIn(page);
+    await pressButton(page, 'One step back');
+    t.equal(await roleOf(page, leader), 'leader', 'it has not crashed yet');
+    await slider.fill('0');
+    t.equal(await page.locator('.target.leader').count(), 0, 'there is no leader yet');
+    await slider.fill(stepOfCrash);
+    t.deepEqual(await describeNodesIn(page), nodesAfterCrash);
+
     await electionMark.click();
     t.equal(await roleOf(page, leader), 'leader');
     t.equal(await marks.count(), labels.length, 'rewinding keeps the later marks');
 
+    const stepOfElection = Number(await slider.inputValue());
     await clickMove(page, `cut ${leader}`);
     t.equal(await marks.count(), 1, 'a new move removes them');
+    t.equal(Number(await slider.getAttribute('max')), stepOfElection + 1, 'and ends the run');
   },
 );
 
@@ -130,19 +115,20 @@ visit(
 
     const link = await copyLink(page.locator('.simulation'));
 
-    for (const viewport of screens) {
-      const copy = await browser.newPage({ viewport });
-      await copy.goto(link);
-      await copy.locator('.node').first().waitFor();
+    const copy = await browser.newPage();
+    t.teardown(() => copy.close());
+    await copy.goto(link);
+    await copy.locator('.node').first().waitFor();
 
-      t.deepEqual(await describeNodesIn(copy), await describeNodesIn(page));
-      // These are the caption, the description of the step, and the rule that is switched off.
-      for (const selector of ['.story', '.rewind p', '.parts button']) {
-        t.equal(await copy.locator(selector).innerText(), await page.locator(selector).innerText());
-      }
-      t.equal(await copy.getByLabel('Rules', { exact: true }).inputValue(), '04-replication');
+    t.deepEqual(await describeNodesIn(copy), await describeNodesIn(page));
+    // These are the caption, the description of the step, and the rule that is switched off.
+    for (const selector of ['.story', '.rewind p', '.parts button']) {
+      t.equal(await copy.locator(selector).innerText(), await page.locator(selector).innerText());
+    }
+    t.equal(await copy.getByLabel('Rules', { exact: true }).inputValue(), '04-replication');
+    for (const screen of screens) {
+      await copy.setViewportSize(screen);
       t.deepEqual(await listOutOfSight(copy.locator('.rewind .controls')), []);
-      await copy.close();
     }
   },
 );

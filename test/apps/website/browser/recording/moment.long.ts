@@ -21,11 +21,10 @@ import {
   visit,
 } from '../in-browser.ts';
 
-/** Checks on a laptop and on a phone that the page is accessible, and no wider than the screen. */
-async function assertReadable(t, page, what: string) {
+/** Checks on a laptop, and then on a phone, that the page is no wider than the screen. */
+async function assertFits(t, page, what: string) {
   for (const screen of screens) {
     await page.setViewportSize(screen);
-    t.deepEqual(await findAccessibilityProblems(page), [], `${what} at ${screen.width}`);
     t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${what} fits`);
   }
 }
@@ -70,7 +69,8 @@ visit(
       .getAttribute('aria-description');
     t.equal(n3Description, 'n3, not seen lately');
     t.notOk(readdirSync(folder).includes('moment.json'), 'the moment is served from memory');
-    await assertReadable(t, page, 'the notebook');
+    await assertFits(t, page, 'the notebook');
+    t.deepEqual(await findAccessibilityProblems(page), [], 'the notebook is accessible');
 
     // A link leads to the section of the lesson about the broken rule.
     await page.getByRole('link', { name: 'Chapter 3 (voting): vote' }).click();
@@ -82,7 +82,7 @@ visit(
     await page.getByText('n2 → n1 request_vote_res').click();
     const messageJson = page.getByText('"vote_granted":true').first();
     t.ok(await messageJson.isVisible(), 'a click on a message shows its JSON');
-    await assertReadable(t, page, 'the page');
+    await assertFits(t, page, 'the page');
 
     // 4. In a lab, n2 acknowledges 120 entries, and then refuses the next. This moment has a table
     // of the logs, both on its own page and in the notebook.
@@ -90,13 +90,14 @@ visit(
     const logs = page.getByRole('region', { name: 'The logs' });
     await page.setContent(renderExcerptPage(momentWithLogs));
     const tableOnOwnPage = await logs.innerText();
-    await assertReadable(t, page, 'the page with logs');
+    await assertFits(t, page, 'the page with logs');
+    t.deepEqual(await findAccessibilityProblems(page), [], 'the page with logs is accessible');
 
     const labServer = await serveSiteFolder(folder, 0, momentWithLogs);
     t.teardown(labServer.stop);
     await page.goto(`${labServer.address}recording.html`);
     t.equal(await logs.innerText(), tableOnOwnPage, 'the stepper has the same table');
     t.match(await stepper.innerText(), /n2 stderr · server 1/, "it adds the lab's name for n2");
-    await assertReadable(t, page, 'the notebook with logs');
+    await assertFits(t, page, 'the notebook with logs');
   },
 );

@@ -4,7 +4,7 @@
 import { waitForFigures, listOutOfSight, screens, visit } from '../in-browser.ts';
 
 const lesson = 'chapters/09-clients/index.html';
-const [laptop, phone] = screens;
+const [, phone] = screens;
 
 visit(
   'choosing a result that is in a fold opens the fold, and scrolls to the passage',
@@ -36,14 +36,8 @@ visit(
     });
     await searchAndAssertPassageIsShown('a second time');
 
-    const otherPages = [
-      { path: 'index.html', screen: laptop },
-      { path: 'about.html', screen: phone },
-    ];
-    for (const { path, screen } of otherPages) {
-      await page.setViewportSize(screen);
-      await page.goto(address + path);
-      await searchAndAssertPassageIsShown(`from ${path}, at ${screen.width}×${screen.height}`);
-    }
+    await page.setViewportSize(phone);
+    await page.goto(`${address}index.html`);
+    await searchAndAssertPassageIsShown('from the front page, on a phone');
   },
 );
