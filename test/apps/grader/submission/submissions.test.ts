@@ -16,6 +16,7 @@ import { typeCheck } from '../../../../lib/type-check/type-check.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
+import { messageOf } from '../message-of.ts';
 import { longTest } from '../../../tiers.ts';
 import { needsSymlinks } from '../../../capabilities.ts';
 
@@ -55,15 +56,6 @@ const tryElectionInClass = async (adasFiles) => tryElection(await openInClass(ad
 
 /** What the grader tells the student about how it found the exercise. */
 const notesOf = (submission) => submission.exercises.get(voting).notes;
-
-async function errorMessageOf(promise) {
-  try {
-    await promise;
-    return 'no error';
-  } catch (error) {
-    return error.message;
-  }
-}
 
 // Finding the exercise
 
@@ -129,7 +121,7 @@ test('if no chapter is given, the path decides which chapters are graded', async
   t.deepEqual(await listChapters('.'), [13, '02-terms', '03-voting']);
   // "The grader can't tell which chapter the file mine.ts is for."
   t.match(
-    await errorMessageOf(listChapters('mine.ts')),
+    await messageOf(listChapters('mine.ts')),
     /can't tell which chapter the file .*mine\.ts is for/,
   );
 });
@@ -341,7 +333,7 @@ test(
     const folder = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
     symlinkSync(join(folder, 'zoe.ts'), join(folder, 'ada/exercise.ts'));
 
-    const message = await errorMessageOf(openSubmissionAtPath(join(folder, 'ada'), votingScope));
+    const message = await messageOf(openSubmissionAtPath(join(folder, 'ada'), votingScope));
 
     t.match(message, /exercise.ts is a link/);
   },
@@ -438,7 +430,7 @@ test("a submission that can't be opened is refused with the reason", async (t) =
   ];
 
   for (const { files, error } of cases) {
-    t.match(await errorMessageOf(openInClass(files)), error);
+    t.match(await messageOf(openInClass(files)), error);
   }
 });
 
