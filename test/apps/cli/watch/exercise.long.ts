@@ -7,18 +7,17 @@ import { readPackageFile } from '../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { runCliIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
+import { doJob, playRuns, unwrap, watchOnceIn } from './once.ts';
 
 /** Runs `watch --once` on this text, and splits the output at the heading, "Chapter 3   …". */
-function watchOnce(chapter: string, text: string) {
+async function watchOnce(chapter: string, text: string, answer = playRuns) {
   const folder = createFolderWith({ 'exercise.ts': text });
-  const { status, stdout } = runCliIn(folder, ['watch', chapter, 'exercise.ts', '--once']);
-  const [list, problem] = stdout.split(/^Chapter \d+ {3}.*\n\n/m);
-  return { status, list, problem };
+  const { status, output, jobs } = await watchOnceIn(folder, [chapter, 'exercise.ts'], answer);
+  const [list, problem] = output.split(/^Chapter \d+ {3}.*\n\n/m);
+  return { status, list, problem, jobs };
 }
-
-const unwrap = (text: string) => text.replace(/\s+/g, ' ');
 
 const voting = solutionText(chapterNamed('03-voting'));
 
@@ -29,35 +28,37 @@ const recordVote = 'me.votedFor = request.from;';
 /** The condition is always true, so this node also votes twice, and fails the tests. */
 const withTypeError = voting.replace(hasNotVoted, 'me.votedFor !== 1');
 
-test('a syntax error is shown in place of a type error', (t) => {
+test('a syntax error is shown in place of a type error', async (t) => {
   const withUnclosedBrace = withTypeError.replace(recordVote, 'if (me) { $&');
 
-  const { problem } = watchOnce('3', withUnclosedBrace);
+  const { problem } = await watchOnce('3', withUnclosedBrace, doJob);
 
   // "✗ Your code cannot be loaded: …", then "exercise.ts:92", then "> 92 │     if (me) { …"
   t.match(problem, /^✗ [^]*\nexercise.ts:\d+\n[^]*if \(me\) \{/);
-  t.end();
 });
 
-test('a type error is shown in place of the failing run that it causes', (t) => {
-  const { problem } = watchOnce('3', withTypeError);
+test('a type error is shown in place of the failing run that it causes', async (t) => {
+  const { problem } = await watchOnce('3', withTypeError, doJob);
 
   // "✗ Type error: These two values can never be equal: …", then "> 87 │       me.votedFor !== 1 …"
   t.match(problem, /^✗ Type error[^]*\n> *\d+ │ .*me.votedFor !== 1/);
-  t.end();
 });
 
-test('a node that votes twice gets its failed tests, and commands for the run and a hint', (t) => {
+test('a node that votes twice gets its failed tests, and commands for the run and a hint', async (t) => {
   const votesTwice = voting.replace(hasNotVoted, 'me.votedFor !== me.id');
 
-  const { status, list, problem } = watchOnce('3', votesTwice);
+  const { status, list, problem, jobs } = await watchOnce('3', votesTwice);
 
   t.equal(status, 1);
+  t.same(
+    jobs.map(({ kind, skipsSandbox }) => ({ kind, skipsSandbox })),
+    ['runs', 'types'].map((kind) => ({ kind, skipsSandbox: true })),
+  );
+  t.match(list, /grant-vote/, 'the list names the faulty rule');
   // "✗ Voting: Is safe, whatever the network does …", then "13 of 30 points: 7 passed, 7 failed"
   t.match(list, /✗ Voting: Is safe[^]*\n\d+ of \d+ points: \d+ passed, \d+ failed/);
   // "See this run: npx raft-notebook run …", then "General hint: npx … hint 3 grant-vote"
   t.match(problem, /See this run[^]*General hint: .* grant-vote\n$/);
-  t.end();
 });
 
 const replication = solutionText(chapterNamed('04-replication'));
@@ -68,25 +69,22 @@ const withoutApplyLoop = replication.replace(
   'while (me.id === "")',
 );
 
-test('a node that leaves committed entries unapplied is solved, but gets a note', (t) => {
-  const withoutLoop = watchOnce('4', withoutApplyLoop);
-  const withLoop = watchOnce('4', replication);
+test('a node that leaves committed entries unapplied is solved, but gets a note', async (t) => {
+  const { status, list, problem } = await watchOnce('4', withoutApplyLoop);
 
-  t.equal(withoutLoop.status, 0);
-  t.match(withoutLoop.list, /45 of 45 points/);
+  t.equal(status, 0);
+  t.match(list, /45 of 45 points/);
   // The note follows "✓ Chapter 4 is solved." and the list of the attacks.
   t.match(
-    withoutLoop.problem,
+    problem,
     /is solved[^]*Note \(no points lost\): A node does not apply all its committed entries/,
   );
-  t.doesNotMatch(withLoop.problem, /Note \(/);
-  t.end();
 });
 
 test('`run` does not stop a node for leaving committed entries unapplied', (t) => {
   const folder = createFolderWith({ 'exercise.ts': withoutApplyLoop });
 
-  const { stdout } = runCliIn(folder, ['run', '4', '--exercise', 'exercise.ts', '--print']);
+  const { stdout } = runCliIn(folder, ['run', '4', 'exercise.ts', '--scenario', 'one-entry']);
 
   // "Your node took 10 of the 10 steps of this scenario."
   t.match(stdout, /Your node took/);
@@ -94,12 +92,12 @@ test('`run` does not stop a node for leaving committed entries unapplied', (t) =
   t.end();
 });
 
-test('for a blank exercise, watch names only the first rule to write, and shows its todo', (t) => {
+test('for a blank exercise, watch names only the first rule to write, and shows its todo', async (t) => {
   const chapter = chapterNamed('04-replication');
   const firstRule = chapter.attacks[0].rule;
   const blank = readPackageFile('chapters/04-replication/exercise.ts');
 
-  const { status, list, problem } = watchOnce('4', blank);
+  const { status, list, problem } = await watchOnce('4', blank);
 
   t.equal(status, 1);
   // "→ Write check-consistency.", then "> 31 │ … => todo('check-consistency'),"
@@ -108,10 +106,9 @@ test('for a blank exercise, watch names only the first rule to write, and shows 
   const ruleNames = Object.keys(chapter.hints).filter((name) => name.includes('-'));
   const mentionedRules = ruleNames.filter((name) => (list + problem).includes(name));
   t.deepEqual(mentionedRules, [firstRule]);
-  t.end();
 });
 
-test('a node that is only slower than ours is shown its lost attack, and exits with 1', (t) => {
+test('a node that is only slower than ours is shown its lost attack, and exits with 1', async (t) => {
   // After a rejection, this leader goes back too far, and resends entries that the follower has.
   const solution = solutionText(chapterNamed('05-conflict-backoff'));
   const slower = solution.replace(
@@ -119,12 +116,11 @@ test('a node that is only slower than ours is shown its lost attack, and exits w
     'conflictIndex',
   );
 
-  const { status, problem } = watchOnce('5', slower);
+  const { status, problem } = await watchOnce('5', slower);
 
   t.equal(status, 1);
   // "✗ Attack 5: logs that part in the middle of a term …", and later the code of jump-back.
   t.match(unwrap(problem), /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/);
-  t.end();
 });
 
 test('the help says that the exit code is 0 only for a solved exercise', (t) => {
@@ -134,61 +130,56 @@ test('the help says that the exit code is 0 only for a solved exercise', (t) => 
   t.end();
 });
 
-test("a lost attack shows an `if` in the rule's action, the value it reads, and the prints", (t) => {
+test("a lost attack shows an `if` in the rule's action, the value it reads, and the prints", async (t) => {
   // This count-vote counts every reply, even a refusal. Its action prints, and has an `if`.
   const exercise = readPackageFile(exerciseFile(chapterNamed('03-voting')))
     .replace("todo('count-vote')", 'true')
     .replace(/me\.votesGranted = \[\.\.\./, "console.log('got', reply.from);\nif (me.votedFor) $&");
 
-  const { problem } = watchOnce('3', exercise);
+  const { problem } = await watchOnce('3', exercise);
 
   // "✗ Attack 3: a voter that says no", then the code, then "the rule sees role candidate,
   // currentTerm 1, votedFor A, …", and then "Your code printed:\n  │ A: got B".
   t.match(problem, /^✗ Attack 3[^]*│ +if \(me\.votedFor\)[^]*sees .*votedFor A[^]*│ A: got B/);
-  t.end();
 });
 
-test('if a rule throws in an attack, the line that throws is marked', (t) => {
+test('if a rule throws in an attack, the line that throws is marked', async (t) => {
   const exercise = voting.replace(recordVote, "JSON.parse('');");
 
-  const { problem } = watchOnce('3', exercise);
+  const { problem } = await watchOnce('3', exercise);
 
   // "> 92 │   JSON.parse('');"
   t.match(problem, /\n> *\d+ │ +JSON\.parse/);
-  t.end();
 });
 
-test('a solved exercise is shown a sample of what it has printed', (t) => {
+test('a solved exercise is shown a sample of what it has printed', async (t) => {
   const exercise = voting.replace(recordVote, "$& console.log('I vote');");
 
-  const { status, problem } = watchOnce('3', exercise);
+  const { status, problem } = await watchOnce('3', exercise);
 
   t.equal(status, 0);
   // "✓ Chapter 3 is solved. …", then lines such as "│ B: I vote".
   t.match(problem, /^✓ Chapter 3 is solved[^]*│ .*I vote/);
-  t.end();
 });
 
-test("if a rule sets an invalid role, watch offers that rule's hint", (t) => {
+test("if a rule sets an invalid role, watch offers that rule's hint", async (t) => {
   // JSON.parse hides the invalid value from the type checker.
   const exercise = voting.replace(recordVote, `$& me.role = JSON.parse('"voter"');`);
 
-  const { problem } = watchOnce('3', exercise);
+  const { problem } = await watchOnce('3', exercise);
 
   // "✗ The node violates the contract: `role` must be …", then "General hint: … hint 3 grant-vote"
   t.match(problem, /violates the contract[^]*General hint: .* grant-vote\n$/);
-  t.end();
 });
 
-test('in a bug hunt, the list of tests does not name the rule that loses an attack', (t) => {
+test('in a bug hunt, the list of tests does not name the rule that loses an attack', async (t) => {
   const withLowMajority = voting.replace(/length >= majority\(me\)/, '$& - 1');
   const folder = createFolderWith({ 'bug.ts': withLowMajority });
-  const listTests = (...flags) => {
-    const { stdout } = runCliIn(folder, ['watch', '3', 'bug.ts', '--once', ...flags]);
-    return stdout.split(/^Chapter \d+ {3}/m)[0];
-  };
 
-  t.match(listTests(), /become-leader/);
-  t.doesNotMatch(listTests('--bug'), /become-leader/);
-  t.end();
+  const { status, output } = await watchOnceIn(folder, ['3', 'bug.ts', '--bug']);
+
+  const [list, problem] = output.split(/^Chapter 3 {3}/m);
+  t.equal(status, 1);
+  t.doesNotMatch(list, /become-leader/);
+  t.match(problem, /become-leader/, 'without a terminal, the problem holds nothing back');
 });

@@ -11,22 +11,28 @@ import { withEdits } from '../../../bugs/edited.ts';
 import { countingVotesTwice, nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { isNightly } from '../../../tiers.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { createInProcessWorkers } from '../in-process.ts';
 import { withShortGradings } from '../short-gradings.ts';
+import { readSubmittedText } from '../stub-workers.ts';
+import { passAll, playRuns } from './once.ts';
 
 const correct = nodeAfter(5);
 const persisting = (fields: string) =>
   withEdits(correct, [['fields: { currentTerm, votedFor }', `fields: { ${fields} }`]]);
 const losingVote = persisting('currentTerm');
 
-/** Watches a raft.ts in this process, without a type check. `milestone` defaults to all. */
-async function watchCapstone(milestone?: string) {
+const isFullCheck = ({ retries }) => retries === undefined;
+
+/**
+ * Watches a raft.ts in this process, without a type check. `milestone` defaults to all. A job that
+ * `isPlayed` refuses passes without being run.
+ */
+async function watchCapstone(milestone: string | undefined, isPlayed = (_job) => true) {
   const file = join(createFolderWith({ 'raft.ts': correct }), 'raft.ts');
-  const inProcess = createInProcessWorkers({ skipsSandbox: true });
-  let onJob = (_job) => {};
-  const run = (job) => {
-    onJob(job);
-    return job.kind === 'types' ? Promise.resolve({ mistakes: [] }) : inProcess.run(job);
+  let isCancelledAt = (_job) => false;
+  const run = async (job) => {
+    // The result of a cancelled full check is never used. A cancelled retry must not show its own.
+    const isUnused = isCancelledAt(job) && isFullCheck(job);
+    return isPlayed(job) && !isUnused ? playRuns({ ...job, skipsSandbox: true }) : passAll(job);
   };
   const target = await createCapstoneWatchTarget({ node: file, milestone }, {}, { run });
 
@@ -34,7 +40,10 @@ async function watchCapstone(milestone?: string) {
   return async function save(text: string, isCut = (_job) => false) {
     writeFileSync(file, text);
     const check = new AbortController();
-    onJob = (job) => isCut(job) && check.abort();
+    isCancelledAt = (job) => {
+      if (isCut(job)) check.abort();
+      return check.signal.aborted;
+    };
 
     const early = [];
     const listener = { signal: check.signal, onEarlyAnswer: (answer) => early.push(answer) };
@@ -45,12 +54,15 @@ async function watchCapstone(milestone?: string) {
   };
 }
 
-const isFullCheck = ({ retries }) => retries === undefined;
-
 const headingOf = ({ progress }) => stripStyles(progress);
 
 test('a mistake in Restart is shown early for as long as it is there, and decides nothing', async (t) => {
-  const save = await watchCapstone();
+  // Of a full check, only the milestones with a mistake are played.
+  const mayFail = (job) =>
+    job.chapter === 'capstone-restart'
+      ? readSubmittedText(job) !== correct
+      : job.chapter === 'capstone-elect' && readSubmittedText(job) !== losingVote;
+  const save = await watchCapstone(undefined, (job) => !isFullCheck(job) || mayFail(job));
 
   const first = await save(losingVote);
   t.same(first.early, [], 'the first check has no run to try');
@@ -103,7 +115,7 @@ const mistakes = [
 ];
 
 test('each kind of failure is shown early if it repeats, and not if it is new', async (t) => {
-  const save = await watchCapstone('restart');
+  const save = await watchCapstone('restart', ({ chapter }) => chapter === 'capstone-restart');
 
   for (const { kind, says, text } of isNightly ? mistakes : mistakes.slice(0, 2)) {
     const first = await save(text);
@@ -120,7 +132,7 @@ test('each kind of failure is shown early if it repeats, and not if it is new', 
 });
 
 test('a missed goal is shown early, with the explanation that the full check gave', async (t) => {
-  const save = await watchCapstone('repair');
+  const save = await watchCapstone('repair', ({ chapter }) => chapter === 'capstone-repair');
   // This node never repairs a follower's log.
   const text = nodeAfter(2);
 

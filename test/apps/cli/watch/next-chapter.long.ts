@@ -10,7 +10,6 @@ import {
   buildNextChapterSubmission,
   tryInNextChapter,
 } from '../../../../apps/grader/next-chapter.ts';
-import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { nextChapterCheckFor } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import { exerciseFile, chapterRulesFile } from '../../../../lib/chapter/files.ts';
 import { listGaps } from '../../../../lib/exercise/gaps.ts';
@@ -23,14 +22,32 @@ import { whyLines } from '../../../../lib/stepper/why.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import * as fullGradings from '../command.ts';
-import { runCliIn } from '../short-gradings.ts';
 import { solvedExerciseOf, commitsToLogEnd, onlySetsRole } from '../exposed-later.ts';
+import { answerJob, stubFailure } from '../stub-workers.ts';
+import { doJob, passAll, showProgressIn, watchOnceIn } from './once.ts';
 
 // `commitsToLogEnd` (chapter 4) lets a follower commit entries that the leader hasn't confirmed.
 // In `onlySetsRole` (chapter 6), a leader that steps down doesn't call `stopLeading`.
 const chapter4 = chapterNamed('04-replication');
 const chapter6 = chapterNamed('06-partitions');
+
+/** Two tests need the same grading of chapter 5, whose diagnosis takes seconds. */
+const resultsByExercise = new Map();
+
+/** Grades the next chapter on top of an exercise. The exercise's own tests pass without a run. */
+function playNextChapter(job) {
+  const [exercise] = job.submitted.carried ?? [];
+  return exercise
+    ? resultsByExercise.getOrInsertComputed(exercise.text, () => doJob(job))
+    : passAll(job);
+}
+
+/** Tries an exercise in the next chapter, as `watch` does. */
+function tryNextChapter(chapter, text: string) {
+  const exercises = new Map([[chapter, { submitted: buildSubmittedFromText(chapter, text) }]]);
+  const workers = { run: playNextChapter };
+  return tryInNextChapter(nextChapterCheckFor(chapter), { exercises }, { workers });
+}
 
 test('an exercise is tried in the next chapter only if all of its code would run there', (t) => {
   // `edit` has the arguments for `replace`, which is applied to the solved exercise.
@@ -92,38 +109,30 @@ const findSpoiledNames = (output: string, chapter, studentText: string) =>
     .flatMap(({ rule }) => [rule, ...rule.conditions])
     .filter(({ name }) => output.includes(name) && !studentText.includes(name));
 
-/**
- * "45 of 45 points", then "✗ Not solved yet: your rules fail when combined with our code for
- * chapter 5.", and later "…/exercise.ts:103 in learn-commit-index".
- */
-const fullPointsButNotSolved =
-  /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s;
+test('watch shows a mistake that chapter 5 exposes, at no cost, and without spoilers', async (t) => {
+  const project = createFolderWith({ 'exercise.ts': commitsToLogEnd });
 
-test('watch shows a mistake that chapter 5 exposes, at no cost, and without spoilers', (t) => {
-  const project = createFolderWith({ [exerciseFile(chapter4)]: commitsToLogEnd });
-
-  const { status, stdout } = runCliIn(project, ['watch', '4', '--once']);
+  const { status, output } = await watchOnceIn(project, ['4', 'exercise.ts'], playNextChapter);
 
   t.equal(status, 1);
-  t.match(stdout, fullPointsButNotSolved);
+  // "45 of 45 points", then "✗ Not solved yet: your rules fail when combined with our code for
+  // chapter 5.", and later "exercise.ts:103 in learn-commit-index".
+  t.match(output, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
   // A table with the heading "after step 39  term  #1 …", and a row "▶ C  follower    3 …".
-  t.match(stdout, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');
-  t.deepEqual(findSpoiledNames(stdout, chapter4, commitsToLogEnd), []);
-  t.end();
+  t.match(output, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');
+  t.deepEqual(findSpoiledNames(output, chapter4, commitsToLogEnd), []);
 });
 
-test("watch shows the wrong commit index even if it is only in the rule's action", (t) => {
+test("the wrong commit index is exposed even if it is only in the rule's action", async (t) => {
   // `commitsToLogEnd` has this mistake in both the condition and the action of learn-commit-index.
   const exercise = solvedExerciseOf(chapter4.name).replace(
     '= Math.min(append.leaderCommit, lastIndexOf(append))',
     '= Math.min(append.leaderCommit, me.log.lastIndex)',
   );
-  const project = createFolderWith({ [exerciseFile(chapter4)]: exercise });
 
-  const { stdout } = fullGradings.runCliIn(project, ['watch', '4', '--once']);
+  const { rules, code } = await tryNextChapter(chapter4, exercise);
 
-  t.match(stdout, fullPointsButNotSolved);
-  t.end();
+  t.deepEqual([rules, code[0].file], [['learn-commit-index'], 'exercise.ts']);
 });
 
 /** Returns all that the stepper, our viewer for runs, can show: each step and its explanation. */
@@ -156,19 +165,14 @@ function listSecrets(nextChapter, studentText: string) {
     .filter((text) => !publicText.includes(text));
 }
 
-// These tests bypass `watch`, which picks a random seed. With some seeds, chapter 6's own tests
-// already find the mistake.
 for (const { chapter, text, rule } of [
   { chapter: chapter4, text: commitsToLogEnd, rule: 'learn-commit-index' },
   { chapter: chapter6, text: onlySetsRole, rule: 'step-down' },
 ]) {
   test(`the run that exposes ${rule} shows its code, and none of the next exercise`, async (t) => {
-    const workers = new Workers(1);
-    t.teardown(() => workers.stop());
     const check = nextChapterCheckFor(chapter);
-    const exercises = new Map([[chapter, { submitted: buildSubmittedFromText(chapter, text) }]]);
 
-    const { run, ...problem } = await tryInNextChapter(check, { exercises }, { workers });
+    const { run, ...problem } = await tryNextChapter(chapter, text);
 
     t.deepEqual(
       [problem.rules, problem.code[0].file],
@@ -201,7 +205,16 @@ for (const { chapter, text, rule } of [
   });
 }
 
-test('progress says why each exercise is not solved, and only notes a harmless type error', (t) => {
+/** Passes every grading without running it, but blames the student's exercise in chapter 5. */
+function failInChapter5(job) {
+  if (job.chapter !== '05-conflict-backoff') return passAll(job);
+
+  const [exercise] = job.submitted.carried;
+  const problem = { says: 'It is unsafe.', facts: [], code: [{ file: exercise.name }] };
+  return answerJob(job, { safety: { ...stubFailure, isMain: true, problem } });
+}
+
+test('progress says why each exercise is not solved, and only notes a harmless type error', async (t) => {
   const project = createFolderWith({
     'chapters/01-roles/exercise.ts': `${solvedExerciseOf('01-roles')}\nexport const count = () => Math.flor(1);`,
     'chapters/03-voting/exercise.ts': '',
@@ -209,10 +222,23 @@ test('progress says why each exercise is not solved, and only notes a harmless t
     [exerciseFile(chapter4)]: `${commitsToLogEnd}\nexport const same = (value) => value;`,
     [exerciseFile(chapter6)]:
       `${solvedExerciseOf(chapter6.name)}\nexport const count: number = 'three';`,
+    // The rule adoptNewerTerm persists the field `vote` in place of `votedFor`.
+    'chapters/08-persistence/exercise.ts': solvedExerciseOf('08-persistence').replace(
+      /(const adoptNewerTerm.*?)votedFor:/s,
+      '$1vote:',
+    ),
   });
 
-  const { stdout } = runCliIn(project, ['progress']);
+  const { output, jobs } = await showProgressIn(project, (job) =>
+    job.kind === 'types' || job.chapter === '03-voting' ? doJob(job) : failInChapter5(job),
+  );
 
+  const gradings = jobs.filter(({ kind }) => kind === 'runs');
+  t.deepEqual(
+    gradings.map(({ chapter, seed }) => [parseInt(chapter), seed]),
+    [1, 3, 4, 5, 6, 7, 8].map((chapter) => [chapter, 1]),
+    'chapters 4 and 6 are also tried in the next chapter, and all with the same seed',
+  );
   // Each chapter has a row of counts, and a remark below. Only a solved row ends in "✓ solved".
   const expectedParts = [
     // " 1 Roles … 4 of 4", then "✗ Type error: Here, `Math.flor` should be `Math.floor`. …"
@@ -222,27 +248,11 @@ test('progress says why each exercise is not solved, and only notes a harmless t
     // " 4 Replication  6 of 6 …", then "✗ Not solved yet: …"
     / 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n/,
     // " 6 Partitions … ✓ solved", then "Note: Type error in …, at `count`: …"
-    / 6 .*✓ solved\n +Note: Type error.*`count`.*\n+/,
+    / 6 .*✓ solved\n +Note: Type error.*`count`.*\n/,
+    // " 8 Persistence … 11 of 11", then "✗ Type error: The persisted state has no field `vote`, …"
+    / 8 .*\d\n +✗ Type error: .*`vote`.*\n+/,
     // "Next: npx raft-notebook watch 1"
     /Next: .*watch 1/,
   ];
-  t.match(stdout, RegExp(expectedParts.map((part) => part.source).join('')));
-  t.end();
-});
-
-test('progress does not call an exercise solved if it persists its vote under a wrong name', (t) => {
-  // The rule adoptNewerTerm persists the field `vote` in place of `votedFor`.
-  const persistence = chapterNamed('08-persistence');
-  const text = solvedExerciseOf(persistence.name).replace(
-    /(const adoptNewerTerm.*?)votedFor:/s,
-    '$1vote:',
-  );
-  const project = createFolderWith({ [exerciseFile(persistence)]: text });
-
-  const { stdout } = runCliIn(project, ['progress']);
-
-  // All tests pass (" 8 Persistence … 11 of 11"), but the next line says "✗ Type error: The
-  // persisted state has no field `vote`, and nothing ever reads that field, …".
-  t.match(stdout, / 8 .* (\d+) of \1\n +✗ Type error: .*`vote`, and nothing ever reads that field/);
-  t.end();
+  t.match(output, RegExp(expectedParts.map((part) => part.source).join('')));
 });

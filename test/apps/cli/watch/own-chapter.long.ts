@@ -4,6 +4,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
+import { buildHandout } from '../../../../apps/cli/init/handout-files.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
 import { runRulesFile } from '../../../../apps/own-chapter/modules.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
@@ -11,18 +12,18 @@ import { assessNode } from '../../../../lib/grader/assess.ts';
 import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
 import { checkLiveness } from '../../../../lib/grader/judge/liveness.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { playPlan } from '../../../../lib/grader/judge/play.ts';
+import { nameOfRun, playPlan } from '../../../../lib/grader/judge/play.ts';
+import { isNightly } from '../../../tiers.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../command.ts';
+import { withShortGradings } from '../short-gradings.ts';
+import { passAll, playRuns, unwrap, watchOnceIn } from './once.ts';
 
 function createHandout(name: string) {
   const topic = name.slice('21-'.length);
   const authorFolder = join(packageRoot, 'test/cases/own-chapter', name);
-  const parent = createFolderWith({});
-  const { status, stderr } = runCliIn(parent, ['init', 'handout', '--chapter', authorFolder]);
-  if (status !== 0) throw new Error(stderr);
-
-  const project = join(parent, 'handout');
+  const withSolution = loadOwnChapter(authorFolder);
+  const project = createFolderWith(buildHandout(withSolution).files);
   const exercise = join(project, 'chapters', name, 'exercise.ts');
   const solution = readFileSync(join(authorFolder, `${topic}.ts`), 'utf8');
   return {
@@ -30,7 +31,7 @@ function createHandout(name: string) {
     project,
     exercise,
     blank: readFileSync(exercise, 'utf8'),
-    withSolution: loadOwnChapter(authorFolder),
+    withSolution,
     withoutSolution: loadOwnChapter(join(project, 'chapters', name)),
 
     /** Saves the solution as the exercise, with each pattern replaced. */
@@ -45,7 +46,11 @@ function createHandout(name: string) {
     },
     run(...args: string[]) {
       const result = runCliIn(project, args);
-      return { status: result.status, text: (result.stdout + result.stderr).replace(/\s+/g, ' ') };
+      return { status: result.status, text: unwrap(result.stdout + result.stderr) };
+    },
+    async watch(args: string[], answer = playRuns) {
+      const { status, output, jobs } = await watchOnceIn(project, args, answer);
+      return { status, text: unwrap(output), jobs };
     },
   };
 }
@@ -82,14 +87,27 @@ const answers = [
   { name: 'a rule that throws', edits: [mustForget('me.missing.field')] },
 ];
 
+/** Judges a node in the handout, and then as the instructor. Only nightly are all runs played. */
+function assessOnBothSides({ withoutSolution, withSolution }, { node, source }) {
+  const assess = async () =>
+    [withoutSolution, withSolution].map((chapter) => assessNode(chapter, node, 1, { source }));
+  return isNightly ? assess() : withShortGradings(assess);
+}
+
+test('the handout and the instructor play the same runs', (t) => {
+  const [inHandout, atInstructor] = [witness.withoutSolution, witness.withSolution].map((chapter) =>
+    planRuns(chapter, 1).map((plan) => `${plan.kind} ${nameOfRun(plan)}`),
+  );
+
+  t.deepEqual(inHandout, atInstructor);
+  t.end();
+});
+
 for (const { name, isSolved = false, edits } of answers) {
-  test(`the handout and the instructor agree on ${name}`, (t) => {
-    const { node, source } = witness.answer(...edits);
+  test(`the handout and the instructor agree on ${name}`, async (t) => {
+    const assessments = await assessOnBothSides(witness, witness.answer(...edits));
 
-    const [inHandout, atInstructor] = [witness.withoutSolution, witness.withSolution].map(
-      (chapter) => assessNode(chapter, node, 1, { source }).unexplained(),
-    );
-
+    const [inHandout, atInstructor] = assessments.map((each) => each.unexplained());
     const passesAll = (results) => results.every(({ status }) => status === 'passed');
     t.deepEqual([passesAll(inHandout), passesAll(atInstructor)], [isSolved, isSolved]);
 
@@ -97,7 +115,6 @@ for (const { name, isSolved = false, edits } of answers) {
     const listOtherTests = (results) =>
       results.filter(({ section }) => section !== 'attacks').map(({ id, status }) => [id, status]);
     t.deepEqual(listOtherTests(inHandout), listOtherTests(atInstructor));
-    t.end();
   });
 }
 
@@ -171,11 +188,11 @@ test('`watch` in a fresh handout asks for the first rule, and calls its points a
   t.end();
 });
 
-test('`watch` names the rules that stood in during a lost attack, and none of ours', (t) => {
+test('`watch` names the rules that stood in during a lost attack, and none of ours', async (t) => {
   witness.answer(mayStand('true'), ...unwrittenRest);
 
-  const inHandout = witness.run('watch', '21', '--once').text;
-  const atInstructor = witness.run('watch', witness.authorFolder, witness.exercise, '--once').text;
+  const inHandout = (await witness.watch(['21'])).text;
+  const atInstructor = (await witness.watch([witness.authorFolder, witness.exercise])).text;
 
   t.match(
     inHandout,
@@ -184,27 +201,24 @@ test('`watch` names the rules that stood in during a lost attack, and none of ou
   t.doesNotMatch(inHandout, /all other rules are ours|The rule start-pre-vote loses/);
   t.match(atInstructor, /all other rules are ours/);
   t.match(atInstructor, /The rule start-pre-vote loses/);
-  t.end();
 });
 
-test('`watch` offers no planted bug or next chapter once the handout is solved', (t) => {
+test('`watch` offers no planted bug or next chapter once the handout is solved', async (t) => {
   greeting.answer();
 
-  const { status, text } = greeting.run('watch', '22', '--once');
+  const { status, text } = await greeting.watch(['22']);
 
   t.equal(status, 0);
   t.match(text, /Chapter 22 is solved\. In our runs, .* with tests that are not here\. $/);
   t.doesNotMatch(text, /estimate|--bug/);
-  t.end();
 });
 
-test('only the instructor learns which rule is at fault, even with a new field and message', (t) => {
-  const { node, source } = greeting.answer(['!me.greeters.includes(hello.from)', 'true']);
+test('only the instructor learns which rule is at fault, even with a new field and message', async (t) => {
+  const answer = greeting.answer(['!me.greeters.includes(hello.from)', 'true']);
 
-  const [inHandout, atInstructor] = [greeting.withoutSolution, greeting.withSolution].map(
-    (chapter) => assessNode(chapter, node, 1, { source }).explained(),
-  );
+  const assessments = await assessOnBothSides(greeting, answer);
 
+  const [inHandout, atInstructor] = assessments.map((each) => each.explained());
   for (const { diagnosis, results } of [inHandout, atInstructor]) {
     t.equal(diagnosis.shortest.violation.property, 'A greeter is listed once');
     t.equal(results.at(-1).status, 'failed');
@@ -212,7 +226,6 @@ test('only the instructor learns which rule is at fault, even with a new field a
   t.equal(inHandout.diagnosis.cause, undefined);
   t.equal(atInstructor.diagnosis.cause.rule, 'note-greeter');
   t.equal(atInstructor.results.at(-2).status, 'passed', 'the attack on the correct rule');
-  t.end();
 });
 
 test('`hint` and `run --exercise` work in a fresh handout', (t) => {
@@ -234,23 +247,21 @@ test('`hint` lists no gaps once every rule of the handout is written', (t) => {
   t.end();
 });
 
-test("plain `watch` checks the handout's chapter, and `progress` gives the command for it", (t) => {
-  t.match(
-    witness.run('watch', '--once').text,
-    /Chose `watch 21`: chapters.21-witness.exercise\.ts/,
-  );
+test("plain `watch` checks the handout's chapter, and `progress` gives the command for it", async (t) => {
+  const { text, jobs } = await witness.watch([], passAll);
+
+  t.match(text, /Chose `watch 21`: chapters.21-witness.exercise\.ts/);
+  t.equal(jobs[0].chapter, '21-witness');
   t.match(witness.run('progress').text, /To check it: npx raft-notebook watch 21/);
-  t.end();
 });
 
-test("`watch` refuses `--bug` and the author's folder, and says why", (t) => {
+test("`watch` refuses `--bug` and the author's folder, and says why", async (t) => {
   for (const [args, expected] of [
     [['21', '--bug'], /21-witness has no planted bug/],
     [[witness.authorFolder], /but no exercise\..*grade --solution --chapter/],
   ]) {
-    const { status, text } = witness.run('watch', ...args, '--once');
+    const { status, text } = await witness.watch(args);
     t.equal(status, 2);
     t.match(text, expected);
   }
-  t.end();
 });

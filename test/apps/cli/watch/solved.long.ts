@@ -1,9 +1,6 @@
 // For a solved exercise, `watch` lists the attacks that the node has survived, and suggests
 // commands to try. All of that must fit on the screen, and each command must work.
 
-import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'tape';
 import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
 import { layOutWatchScreen } from '../../../../apps/cli/watch/screen.ts';
@@ -13,12 +10,12 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
+import { needsPython3 } from '../../../capabilities.ts';
 import { chapterNamed } from '../../../support.ts';
-import { port } from '../../database/clusters.ts';
-import { startInteractiveCli } from '../../database/terminal.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { runCliIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
+import { passAll, unwrap, watchOnceIn } from './once.ts';
 
 const persistence = chapterNamed('08-persistence');
 
@@ -74,63 +71,50 @@ test('for every chapter, the text fits 80 by 24, even with news and earlier chap
 });
 
 test('in a project, the commands that are suggested after chapter 8 work', async (t) => {
-  const project = createFolderWith({});
-  runCliIn(project, ['init', '.']);
-  // In a project, our files are imported by the package's name.
-  const solution = solutionText(persistence)
-    .replaceAll("'../../", "'raft-notebook/")
-    .replaceAll("'../", "'raft-notebook/chapters/");
-  writeFileSync(join(project, exerciseFile(persistence)), solution);
+  const project = createFolderWith({ [exerciseFile(persistence)]: solutionText(persistence) });
 
-  const { stdout } = runCliIn(project, ['watch', '8', '--once']);
+  const { output } = await watchOnceIn(project, ['8'], passAll);
 
-  for (const attack of persistence.attacks) {
-    t.ok(stdout.replace(/\s+/g, ' ').includes(attack.name), attack.name);
-  }
+  for (const { name } of persistence.attacks) t.ok(unwrap(output).includes(name), name);
   // "Find a planted bug: npx raft-notebook watch 8 --bug"
-  t.match(stdout, /Find a planted bug: .*watch.* 8 --bug/);
+  t.match(output, /Find a planted bug: .*watch.* 8 --bug/);
 
   // The `run` command opens the chapter's challenge, both in the project and in a checkout.
   const [challenge] = persistence.challenges;
-  t.ok(stdout.includes(challenge.title));
+  t.ok(output.includes(challenge.title));
   for (const folder of [project, packageRoot]) {
-    const opened = runCliIn(folder, findSuggestedCommand(stdout, 'run'));
+    const opened = runCliIn(folder, findSuggestedCommand(output, 'run'));
     t.ok(opened.stdout.includes(challenge.title));
   }
 
   // The first `notebook` command leads to the capstone.
-  const [, page] = findSuggestedCommand(stdout, 'notebook');
+  const [, page] = findSuggestedCommand(output, 'notebook');
   t.equal(resolveNotebookPage(page), 'chapters/capstone/index.html');
 
-  // The `cluster` command says "The cluster uses your Raft from chapter 8", and `get x` prints 1.
-  const clusterCommand = [...findSuggestedCommand(stdout, 'cluster'), '--port', `${port}`];
-  const cluster = startInteractiveCli(t, project, clusterCommand);
-  await cluster.type('set x 1\nget x\n', /your Raft from chapter 8[^]*^(get x: )?1$/m);
+  // student-raft.long.ts runs this command.
+  t.same(findSuggestedCommand(output, 'cluster'), ['cluster', '--own']);
 });
 
 test('for a file that `cluster --own` would not find, the manual is suggested instead', (t) => {
-  const inUsualPlace = describeSolved(persistence).facts.join('\n');
   const elsewhere = describeSolved(persistence, 'elsewhere/raft.ts').facts.join('\n');
 
-  // "Run your Raft as a database: npm run cluster -- --own"
-  t.match(inUsualPlace, /cluster.* --own/);
   t.doesNotMatch(elsewhere, /--own/);
   const [, page] = findSuggestedCommand(elsewhere, 'notebook');
   t.equal(resolveNotebookPage(page), 'docs/database-own-node.html');
   t.end();
 });
 
-const withPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
-
-test("the command for a program's next chapter names that program", withPython, (t) => {
+test("the command for a program's next chapter names that program", needsPython3, async (t) => {
   const folder = createFolderWith({ 'node.py': readPackageFile('starters/python/node.py') });
-  const findAdvice = (...node: string[]) =>
-    findSuggestedCommand(
-      runCliIn(folder, ['watch', '1', ...node, '--once']).stdout.split('The exercise:')[1],
-      'watch',
-    ).join(' ');
+  const cases = [
+    { node: ['node.py'], advice: 'watch 2 node.py' },
+    { node: ['--exec', 'python3 node.py'], advice: "watch 2 . --exec 'python3 node.py'" },
+  ];
 
-  t.equal(findAdvice('node.py'), 'watch 2 node.py');
-  t.equal(findAdvice('--exec', 'python3 node.py'), "watch 2 . --exec 'python3 node.py'");
-  t.end();
+  for (const { node, advice } of cases) {
+    const { output, jobs } = await watchOnceIn(folder, ['1', ...node], passAll);
+
+    t.match(jobs[0].submitted.command, /node\.py/, 'that program is graded');
+    t.equal(findSuggestedCommand(output.split('The exercise:')[1], 'watch').join(' '), advice);
+  }
 });

@@ -15,6 +15,7 @@ import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { studentOf } from '../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
+import { sampleUnlessNightly } from '../../../tiers.ts';
 
 const asJson = (value) => JSON.parse(JSON.stringify(value));
 
@@ -37,7 +38,7 @@ function openLostAttack({ chapter, attack, loss, node, byRule }) {
   return { loaded, trace, blamedStep: run.step, lineup: run.lineup };
 }
 
-for (const chapter of gradedChapters.slice(0, 7)) {
+for (const chapter of sampleUnlessNightly(gradedChapters.slice(0, 7), 3)) {
   test(`each lost attack of ${chapter.name} marks its faulty step, and can be continued`, async (t) => {
     const student = await studentOf(chapter);
 

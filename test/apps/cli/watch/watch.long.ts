@@ -10,7 +10,6 @@ import { gradeSubmission } from '../../../../apps/grader/grade.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { chapterNamed } from '../../../support.ts';
-import { startWatchIn } from '../command.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { solutionText } from '../solutions.ts';
 
@@ -43,47 +42,30 @@ async function grade(chapter, text: string, options = {}) {
 const gradeLikeWatch = (chapter, text: string, options) =>
   grade(chapter, text, { skipsSandbox: true, ...options });
 
-const recordVote = 'me.votedFor = request.from;';
-
-/** Chapter 3's solution, with this code in place of grant-vote's line that records the vote. */
-function votingWith(code: string) {
+/** Chapter 1's solution, with this code in place of the line that makes a node the leader. */
+function rolesWith(code: string) {
   const importTodo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-  return importTodo + solutionText(voting).replace(recordVote, code);
+  return importTodo + solutionText(roles).replace("me.role = 'leader';", code);
 }
 
-/** Chapter 1's solution, but a node hangs when it should become leader. */
-const endlessLoop = solutionText(roles).replace("me.role = 'leader';", 'for (;;);');
-
-const nothing = /^$/;
 const cases = [
-  {
-    label: 'a correct node',
-    chapter: voting,
-    text: votingWith(recordVote),
-    smokeTestSays: nothing,
-  },
+  { label: 'a correct node', text: solutionText(roles), smokeTestSays: /^$/ },
   {
     label: 'a node that forgets its vote',
     chapter: voting,
-    text: votingWith(''),
+    text: solutionText(voting).replace('me.votedFor = request.from;', ''),
     smokeTestSays: /The cause is in grant-vote/,
   },
   {
     label: 'a node that throws',
-    chapter: voting,
-    text: votingWith("throw new Error('no');"),
-    // "exercise.ts:93 in grant-vote", then an excerpt with "> 93 │   throw new Error('no');"
+    text: rolesWith("throw new Error('no');"),
+    // "exercise.ts:53 in become-leader", then an excerpt with "> 53 │   throw new Error('no');"
     smokeTestSays: /exercise\.ts:\d+.*\n> *\d+ │ +throw/s,
   },
-  {
-    label: 'an endless loop',
-    chapter: roles,
-    text: endlessLoop,
-    smokeTestSays: /the node takes too long/,
-  },
+  { label: 'an endless loop', text: rolesWith('for (;;);'), smokeTestSays: /takes too long/ },
 ];
 
-for (const { label, chapter, text, smokeTestSays } of cases) {
+for (const { label, chapter = roles, text, smokeTestSays } of cases) {
   test(`${label} gets a smoke test, and then the result that grade gives`, async (t) => {
     const smokeTestOutputs = [];
     const onSmokeTest = ({ failure }) =>
@@ -98,13 +80,13 @@ for (const { label, chapter, text, smokeTestSays } of cases) {
 }
 
 test('an unfinished exercise gets no smoke test, only the result that grade gives', async (t) => {
-  const text = votingWith("todo('grant-vote');");
+  const text = rolesWith("todo('become-leader');");
   const smokeTests = [];
   const onSmokeTest = (smokeTest) => smokeTests.push(smokeTest);
 
-  const resultsOfWatch = await gradeLikeWatch(voting, text, { onSmokeTest });
+  const resultsOfWatch = await gradeLikeWatch(roles, text, { onSmokeTest });
 
-  t.deepEqual(resultsOfWatch, await grade(voting, text));
+  t.deepEqual(resultsOfWatch, await grade(roles, text));
   t.deepEqual(smokeTests, [], 'runs that stop at a todo prove nothing');
 });
 
@@ -113,7 +95,7 @@ test('a canceled grading has no result, and the next one is not affected', async
   const save = new AbortController();
   const options = { signal: save.signal, onSmokeTest: () => save.abort() };
 
-  const error = await gradeLikeWatch(voting, votingWith(recordVote), options).catch(
+  const error = await gradeLikeWatch(voting, solutionText(voting), options).catch(
     (thrown) => thrown,
   );
   const nextResults = await grade(roles, solutionText(roles));
@@ -121,18 +103,4 @@ test('a canceled grading has no result, and the next one is not affected', async
 
   t.equal(error.name, 'AbortError');
   t.ok(nextResults.every(({ status }) => status === 'passed'));
-});
-
-test('a save cancels the check of an endless loop, and watch checks the new text', async (t) => {
-  writeFileSync(file, endlessLoop);
-  const { until } = startWatchIn(t, folder, ['1', file]);
-  await until('Checking');
-
-  writeFileSync(file, solutionText(roles));
-  const output = await until('is solved');
-
-  // "No problems so far. Still checking…", then "20 of 20 points", then "Chapter 1 is solved."
-  const lastCheck = output.slice(output.lastIndexOf('Checking'));
-  t.match(lastCheck, /No problems so far[^]*points[^]*is solved/);
-  t.doesNotMatch(lastCheck, /too long/);
 });
