@@ -3,7 +3,7 @@
 // ours. The tests run real commands in one copy of the checkout, and each undoes its edits to ours.
 
 import { spawnSync } from 'node:child_process';
-import {
+import fs, {
   cpSync,
   existsSync,
   mkdirSync,
@@ -18,10 +18,13 @@ import { join } from 'node:path';
 import test from 'tape';
 import { ruleChecksumsFile, formatEditWarning } from '../../../lib/chapter/edited-rules.ts';
 import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
-import { compilePackage } from '../../../tools/build.ts';
-import { envOutsideNpm } from '../../apps/cli/command.ts';
+import { envOutsideNpm, runCliIn } from '../../apps/cli/command.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { solutionText } from '../../apps/cli/solutions.ts';
+import { gradeWithStub } from '../../apps/cli/stub-gradings.ts';
+import { nextCheck, withMarks } from '../../apps/cli/watch/marks.ts';
+import { installPackage, packageIn } from '../../installed.ts';
+import { mockFs } from '../../mock-fs.ts';
 import { runInPseudoTerminal } from '../../pseudo-terminal.ts';
 import { chapterNamed } from '../../support.ts';
 import { copyCheckout } from '../../tools/checkout.ts';
@@ -56,10 +59,6 @@ const runCommand = (command) =>
 
 const runNotebook = (args) => runCommand(`node bin/raft-notebook.js ${args}`);
 
-/** Starts `watch` in a terminal. Its `shows` waits until the output matches a pattern. */
-const startWatch = (t) =>
-  runInPseudoTerminal(t, `cd '${checkout}' && node bin/raft-notebook.js watch 1 2>/dev/null`);
-
 // Commands suggest `git checkout` to undo an edit, but only in a repository.
 runCommand(
   `git init && git add ${rulesFile} && git -c user.name=a -c user.email=a@example.com commit -m a`,
@@ -72,23 +71,19 @@ save(exerciseFile, studentAttempt);
 test("lesson 3's experiment says which runs change, where, and what breaks", async (t) => {
   // The lesson suggests: npx tsx chapters/03-voting/run.ts --exercise
   const [command] = readPackageFile('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
-  t.teardown(() => save(exerciseFile, studentAttempt));
+  const printWith = (text) => {
+    save('mine.ts', text);
+    return runCliIn(checkout, ['run', '3', '--exercise', 'mine.ts']).stdout;
+  };
 
-  save(exerciseFile, solution);
-  const unchanged = runCommand(command).stdout;
-
-  t.match(unchanged, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
-
-  // Now a node that adopts a newer term keeps its list of the votes that it had received.
-  save(exerciseFile, solution.replace('me.votesGranted = [];', ''));
-  const harmless = runCommand(command).stdout;
-
-  // "Your rules change runs 3 and 8, but no check fails there."
-  t.match(harmless, /^Your rules change runs .*\d, but no check fails there\.\n/);
-
-  save(exerciseFile, withoutVote(solution));
+  const unchanged = printWith(solution);
+  // This node keeps its list of the votes that it has received when it adopts a newer term.
+  const harmless = printWith(solution.replace('me.votesGranted = [];', ''));
   const harmful = runCommand(command).stdout.replace(/\s+/g, ' ');
 
+  t.match(unchanged, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
+  // "Your rules change runs 3 and 8, but no check fails there."
+  t.match(harmless, /^Your rules change runs .*\d, but no check fails there\.\n/);
   // "Your rules change runs 1 to 8. … It first differs from the original at step 3: C has
   // votedFor none instead of A. It breaks … “Election Safety”"
   t.match(
@@ -106,7 +101,7 @@ test("a chapter's tape suite tests the edited rules, and so it fails", async (t)
   t.match(stdout, /^not ok .*A vote counts for one candidate/m);
 });
 
-test('after an edit that changes a run, the generator refuses, and watch names the file', async (t) => {
+test('after an edit that changes a run, the generator refuses', async (t) => {
   edit(t, rulesFile, withoutVote(originalRules));
 
   const { status, stdout, stderr } = runCommand('npm run --silent generate');
@@ -117,21 +112,17 @@ test('after an edit that changes a run, the generator refuses, and watch names t
   //   You have edited the notebook's own rules. … you can undo the edit with:
   //     git checkout HEAD chapters/03-voting/voting.ts
   t.match(stderr, /^The run 03-voting\/\S+ no longer matches its description.*\n.*\n.*\n$/);
-
-  const { shows, terminal } = startWatch(t);
-
-  // "You have edited our rules: chapters/03-voting/voting.ts"
-  await shows(/edited our rules: chapters\S*voting\.ts/);
-  terminal.write('q');
 });
 
 test("an undefined name in our rules is reported as the user's mistake", async (t) => {
   edit(t, rulesFile, `${originalRules}countVotez;`);
 
-  const { status, stderr } = runNotebook('run 5');
+  // `progress` loads the rules with the command, and `run` only once it knows the chapter.
+  for (const command of ['run 5', 'progress']) {
+    const { status, stderr } = runNotebook(command);
 
-  const namesTheMistake = /countVotez is not defined/.test(stderr);
-  t.same([status, namesTheMistake], [userMistake, true]);
+    t.same([status, /countVotez is not defined/.test(stderr)], [userMistake, true], command);
+  }
 });
 
 test('a syntax error in our rules is located, and the suggested command undoes it', async (t) => {
@@ -166,20 +157,17 @@ test('if an edit derails one of our scripts, grading points to the edit', async 
   }
 });
 
-test('with edited rules, no class is graded, and no platform gets a result', async (t) => {
+test('with edited rules, a person gets a result, but a platform gets none', async (t) => {
   edit(t, rulesFile, `${originalRules}export const mine = 1;\n`);
   mkdirSync(join(checkout, 'class'));
   save('class/ada.ts', solutionText(chapterNamed('01-roles')));
-  const platforms = ['gradescope', 'classroom', 'classroom50', 'junit', 'exercism'];
   const gradeAda = (args) => runNotebook(`grade ${args} --chapter 1 --skip-types --out result`);
 
-  for (const args of ['class --all', ...platforms.map((each) => `class --format ${each}`)]) {
-    const { status, stderr } = gradeAda(args);
+  const refused = gradeAda('class --format gradescope');
 
-    t.same([status, existsSync(join(checkout, 'result'))], [userMistake, false], args);
-    // "git checkout HEAD chapters/03-voting/voting.ts", and then "Nothing was graded, because …"
-    t.match(stderr, /git checkout HEAD \S+voting\.ts\s+Nothing was graded/);
-  }
+  t.same([refused.status, existsSync(join(checkout, 'result'))], [userMistake, false]);
+  // "git checkout HEAD chapters/03-voting/voting.ts", and then "Nothing was graded, because …"
+  t.match(refused.stderr, /git checkout HEAD \S+voting\.ts\s+Nothing was graded/);
 
   const { status, stderr } = gradeAda('class');
 
@@ -187,15 +175,29 @@ test('with edited rules, no class is graded, and no platform gets a result', asy
   t.match(stderr, /^You have edited the notebook's own rules/);
 });
 
-test('an edit that keeps our rules from loading is not called a crash or a missing package', async (t) => {
-  for (const added of ['countVotez;', "import './no-such-file.ts';"]) {
-    edit(t, rulesFile, `${originalRules}${added}\n`);
+test('with edited rules, no class is graded, and the same holds for every platform', async (t) => {
+  const { readFileSync: readOriginal } = fs;
+  mockFs(t, 'readFileSync', (path, options) =>
+    path === join(packageRoot, rulesFile)
+      ? withoutVote(originalRules)
+      : readOriginal(path, options),
+  );
+  const platforms = ['classroom', 'classroom50', 'junit', 'exercism'];
 
-    const { status, stderr } = runNotebook('progress');
+  for (const flags of [['--all'], ...platforms.map((each) => ['--format', each])]) {
+    const refusal = await gradeWithStub(createEmptyFolder(t), ...flags).catch(String);
 
-    t.equal(status, userMistake, added);
-    t.doesNotMatch(stderr, /crashed with an internal error|npm install/);
+    t.match(refusal, /own rules are edited/, flags.join(' '));
   }
+});
+
+test('an import of a missing file in our rules is not called a crash or a missing package', async (t) => {
+  edit(t, rulesFile, `${originalRules}import './no-such-file.ts';\n`);
+
+  const { status, stderr } = runNotebook('progress');
+
+  t.equal(status, userMistake);
+  t.doesNotMatch(stderr, /crashed with an internal error|npm install/);
 });
 
 const addedLine = originalRules.split('\n').length;
@@ -237,14 +239,18 @@ test('the same holds for a file that every command loads, and for one without ru
   }
 });
 
-test('tsx and ts-node accept an enum and an unmarked import of a type', async (t) => {
-  edit(t, rulesFile, `${originalRules}${anEnum}\n${unmarkedType}\n`);
+test('tsx and ts-node accept an enum, an unmarked import of a type, and a type error', async (t) => {
+  const typeError = "export const term: number = 'one';";
+  edit(t, rulesFile, `${originalRules}${anEnum}\n${unmarkedType}\n${typeError}\n`);
 
   for (const tool of ['tsx', 'ts-node']) {
-    const { status, stdout, stderr } = runCommand(`npx ${tool} chapters/03-voting/run.ts --print`);
+    // The stepper imports its code for edits and for challenges only on demand.
+    const command = `npx ${tool} chapters/03-voting/run.ts --challenge --print`;
+
+    const { status, stdout, stderr } = runCommand(command);
 
     t.same([status, stderr], [0, ''], tool);
-    t.match(stdout, /^Your rules don't change any run/);
+    t.match(stdout, /^Your rules don't change any run[^]*Chapter 3: Voting/);
   }
 });
 
@@ -290,27 +296,55 @@ test('a missing package is reported despite an edit, and a comment counts as no 
   }
 });
 
-test('with every file of rules edited, the warnings name only the first few', async (t) => {
-  const files = Object.keys(JSON.parse(readPackageFile(ruleChecksumsFile)));
-  for (const file of files) edit(t, file, `${readPackageFile(file)}export const mine = 1;\n`);
+const allRuleFiles = Object.keys(JSON.parse(readPackageFile(ruleChecksumsFile)));
 
-  const { shows, terminal } = startWatch(t);
+test('watch notices edits to the points, our library, an imported file, and our rules', async (t) => {
+  edit(t, rulesFile, withoutVote(originalRules));
+  mkdirSync(join(checkout, 'mine'));
+  save('mine/helper.ts', 'export {};');
+  const rolesSolution = solutionText(chapterNamed('01-roles'));
+  edit(t, 'chapters/01-roles/exercise.ts', `import '../../mine/helper.ts';\n${rolesSolution}`);
+  const replaceIn = (file, from, to) => edit(t, file, readPackageFile(file).replace(from, to));
 
-  // "You have edited our rules: FILE and 38 more" leaves room for the verdict, with its arrow.
-  await shows(/edited our rules: \S+ and \d+ more[^]*→ /);
+  const command = `cd '${checkout}' && node bin/raft-notebook.js watch 1 2>/dev/null`;
+  const { shows, terminal } = runInPseudoTerminal(t, command, withMarks({}));
+  // This throws if the next check ends without a match.
+  const waitFor = (pattern) => shows(pattern, nextCheck());
+
+  // "You have edited our rules: chapters/03-voting/voting.ts"
+  await waitFor(/edited our rules: chapters\S*voting\.ts[^]*is solved/);
+
+  // Chapter 1's other tests are worth 15 points together.
+  replaceIn('chapters/points.json', '"safety": 5', '"safety": 85');
+  await waitFor(/100 of 100 points/);
+
+  // The exercise's state lacks this new field.
+  replaceIn('lib/node/contract.ts', 'interface NodeState {', '$& added: number;');
+  await waitFor(/Type error/);
+
+  // This syntax error is shown under the heading "mine/helper.ts:1".
+  save('mine/helper.ts', 'export const (');
+  await waitFor(/helper\.ts:1/);
+
+  // "You have edited our rules: FILE and 38 more" leaves room for the problem.
+  for (const file of allRuleFiles) replaceIn(file, /$/, 'export const mine = 1;\n');
+  await waitFor(/edited our rules: \S+ and \d+ more[^]*helper\.ts:1/);
+
   terminal.write('q');
+  await shows(/code 0/);
+});
 
+test('with every file of rules edited, the warning names only the first few', async (t) => {
   // "… you can undo 3 of the 39 edits with: …"
-  t.match(formatEditWarning(files), /undo 3 of the \d+ edits/);
+  t.match(formatEditWarning(allRuleFiles), /undo 3 of the \d+ edits/);
 });
 
 test('an installed package says that its runs ignore an edit', async (t) => {
-  const installed = createEmptyFolder(t);
-  for (const folder of ['bin', 'chapters', 'lib', 'suites', 'traces']) {
-    cpSync(join(packageRoot, folder), join(installed, folder), { recursive: true });
-  }
-  symlinkSync(join(packageRoot, 'node_modules'), join(installed, 'node_modules'), 'junction');
-  compilePackage(installed);
+  const { project } = await installPackage();
+  const parent = createEmptyFolder(t);
+  const installed = join(parent, 'copy');
+  cpSync(packageIn(project), installed, { recursive: true });
+  symlinkSync(join(project, 'node_modules'), join(parent, 'node_modules'), 'junction');
   const printRuns = () =>
     runCommand(`node "${installed}/bin/raft-notebook.js" run 3 --print`).stdout;
 
