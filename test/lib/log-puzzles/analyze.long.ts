@@ -4,13 +4,14 @@
 
 import test from 'tape';
 import { analyzeLogPuzzle } from '../../../lib/log-puzzles/analyze.ts';
+import { isNightly, sampleUnlessNightly } from '../../tiers.ts';
 import { allGrids, checkHistories, keyOf, logsOf, reachable, wins } from './brute-force.ts';
 
 test('a small grid is called possible exactly if some moves lead to it', async (t) => {
   const sizes = [
     { nodes: 2, maxEntries: 3, maxTerm: 4 },
-    { nodes: 3, maxEntries: 3, maxTerm: 5 },
-    { nodes: 4, maxEntries: 2, maxTerm: 5 },
+    { nodes: 3, maxEntries: 3, maxTerm: isNightly ? 5 : 4 },
+    { nodes: 4, maxEntries: 2, maxTerm: isNightly ? 5 : 4 },
     { nodes: 5, maxEntries: 2, maxTerm: 4 },
   ];
 
@@ -50,7 +51,7 @@ test('if an entry is called safe, no node can win without it after two more term
     const refuted = [];
     let checked = 0;
 
-    for (const grid of allGrids(nodes, maxEntries, maxTerm)) {
+    for (const grid of sampleUnlessNightly(allGrids(nodes, maxEntries, maxTerm), 1)) {
       const { entries } = analyzeLogPuzzle(logsOf(keyOf(grid)));
       const lastSafe = entries.findLast(({ safety }) => safety.answer === 'safe');
       if (!lastSafe) continue;
@@ -61,9 +62,9 @@ test('if an entry is called safe, no node can win without it after two more term
     }
 
     t.deepEqual(
-      [refuted, checked > 100],
+      [refuted, checked > (isNightly ? 100 : 30)],
       [[], true],
-      `none of ${checked} grids of ${nodes} nodes is refuted, and over 100 are checked`,
+      `none of ${checked} grids of ${nodes} nodes is refuted, and enough are checked`,
     );
   }
 });

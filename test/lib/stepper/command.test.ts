@@ -18,16 +18,6 @@ async function print(...args: string[]): Promise<string> {
   return texts.join('');
 }
 
-longTest('a printed chapter is plain text, and both it and --list name every run', async (t) => {
-  const wholeChapter = await print();
-  const list = await print('--list');
-
-  for (const { title } of chapter.scenarios) {
-    t.ok(wholeChapter.includes(title) && list.includes(title), title);
-  }
-  t.notOk(wholeChapter.includes('\u001b'), 'no escape sequences');
-});
-
 longTest('--step prints only that step', async (t) => {
   const output = await print('--scenario', 'one-vote-a-term', '--step', '1');
 
@@ -43,9 +33,11 @@ longTest("--trace with a scenario's stored recording prints the same as --scenar
   t.equal(fromTrace, fromScenario);
 });
 
-test('a printed chapter opens with its name, its problem, and a list of its runs', async (t) => {
+test('a printed chapter is plain text, with its name, its problem, and a list of its runs', async (t) => {
   const output = await print();
+  const list = await print('--list');
 
+  t.notOk(output.includes('\u001b'), 'no escape sequences');
   const headings = output.match(/^(Chapter 3|The problem):/gm);
   t.deepEqual(headings, ['Chapter 3:', 'The problem:'], 'the runs repeat neither heading');
 
@@ -53,6 +45,7 @@ test('a printed chapter opens with its name, its problem, and a list of its runs
   const [opening, ...runs] = output.split(/^Run \d+: /m).map((part) => part.replace(/\s+/g, ' '));
   for (const [index, { title, name }] of chapter.scenarios.entries()) {
     t.ok(opening.includes(`${index + 1}. ${title}`), title);
+    t.ok(list.includes(title), '--list has it, too');
     t.ok(runs[index].startsWith(`${title} (${name})`), name);
   }
 });

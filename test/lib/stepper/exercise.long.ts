@@ -23,12 +23,12 @@ import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 import { whyThroughout } from './why.ts';
 
-/** Plays each scenario of a chapter with an exercise, which is saved as mine.ts. */
-async function loadRunsWith(t, chapter, exerciseSource: string) {
+/** Plays scenarios with an exercise, which is saved as mine.ts. */
+async function loadRunsWith(t, chapter, exerciseSource: string, scenarios = chapter.scenarios) {
   const file = join(createEmptyFolder(t), 'mine.ts');
   writeFileSync(file, exerciseSource);
   const { record, exercise } = await loadOpeningFromFile(chapter, file);
-  return chapter.scenarios.map((scenario) =>
+  return scenarios.map((scenario) =>
     hideExerciseSpoilers(buildLoadedRun(chapter, record(scenario)), exercise),
   );
 }
@@ -43,7 +43,8 @@ const throwingStatement = 'me.votes.push(1)';
 
 /** Returns the first run of chapter 3, with a solution in which `from` is replaced by `to`. */
 async function loadEditedVotingRun(t, from: string, to: string) {
-  const [firstRun] = await loadRunsWith(t, voting, readMergedSolution(voting).replace(from, to));
+  const exercise = readMergedSolution(voting).replace(from, to);
+  const [firstRun] = await loadRunsWith(t, voting, exercise, voting.scenarios.slice(0, 1));
   return firstRun;
 }
 
@@ -88,21 +89,18 @@ test('a step shows what its rule printed, also after a move, and if the rule thr
   }
 });
 
-test('w shows a rule that throws with its error and its code', async (t) => {
-  const loaded = await loadEditedVotingRun(t, recordVote, throwingStatement);
-
-  // "grant-vote stopped with an error: cannot read property 'push' of undefined", and in the
-  // code below, "92 me.votes.push(1);"
-  t.match(whyThroughout(loaded), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
-});
-
-test("the outcome of a run names the exercise's file and line that threw", async (t) => {
+test('if a rule throws, w shows the error and the code, and the outcome names the line', async (t) => {
   const line = readMergedSolution(voting).split(recordVote)[0].split('\n').length;
 
-  const { trace } = await loadEditedVotingRun(t, recordVote, "throw new Error('boom')");
+  const loaded = await loadEditedVotingRun(t, recordVote, "throw new Error('boom')");
 
+  // "grant-vote stopped with an error: boom", and in the code below, "92 throw new Error('boom');"
+  t.match(whyThroughout(loaded), /grant-vote stopped with an error: .*throw new Error\('boom'\)/);
   // "It fails at step 3: boom (mine.ts:92)."
-  t.match(trace.header.outcome.says, new RegExp(`fails at step 3: boom \\(.*mine.ts:${line}\\)`));
+  t.match(
+    loaded.trace.header.outcome.says,
+    RegExp(`fails at step 3: boom \\(.*mine.ts:${line}\\)`),
+  );
 });
 
 test("a correct node is never said to differ, even in a variant's scenario", async (t) => {

@@ -9,7 +9,7 @@ import type { RaftNode } from '../../../lib/node/contract.ts';
 import { hideExerciseSpoilers } from '../../../lib/stepper/exercise.ts';
 import { openChallenge } from '../../../lib/stepper/open-challenge.ts';
 import { chapterNamed } from '../../support.ts';
-import { longTest } from '../../tiers.ts';
+import { longTest, sampleUnlessNightly } from '../../tiers.ts';
 import { chapter, playerOf, readerOf } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 
@@ -84,8 +84,8 @@ longTest('N does not stop at every candidacy of a lone node, and says that nobod
   t.end();
 });
 
-longTest('in every chapter, N comes to rest after a node is cut off, and the run replays', (t) => {
-  for (const { name } of chapters) {
+longTest('N comes to rest after a node is cut off, and the run replays', (t) => {
+  for (const { name } of sampleUnlessNightly(chapters, 1)) {
     const loaded = firstRunOf(name);
     const reader = moveAtEnd(loaded, 'cut A');
 

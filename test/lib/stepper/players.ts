@@ -68,8 +68,14 @@ export function playerOf({
   }
 
   /** For each move, opens the menu, types the move's name, and presses Enter. */
-  const move = (...names: readonly string[]) =>
-    press(...names.flatMap((name) => ['m', ...name.split(''), 'return']));
+  function move(...names: readonly string[]) {
+    for (const name of names) {
+      // Drawing the screen after each letter would take most of a test's time.
+      for (const key of ['m', ...name.split('')]) session = pressInSession(session, key, runs, 0);
+      press('return');
+    }
+    return press();
+  }
 
   return { press, move, session: () => session };
 }

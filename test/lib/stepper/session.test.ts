@@ -181,28 +181,17 @@ test('the menu says so if the typed words match no move', (t) => {
   t.end();
 });
 
-test("m refuses to continue a real system's log, or a run that our rules don't reproduce", (t) => {
+test("m is not for a real system's log, or a run that our rules don't reproduce", (t) => {
   const { header, steps } = election.trace;
-  const realLog = { header: { ...header, log: true }, steps };
-  const withoutEffects = { header, steps: steps.map((step) => ({ ...step, effects: [] })) };
+  const open = (trace) => readerOf(buildLoadedRun(election.chapter, trace));
 
-  const inRealLog = readerOf(buildLoadedRun(election.chapter, realLog)).press('m');
-  const inForeignRun = readerOf(buildLoadedRun(election.chapter, withoutEffects)).press('m');
+  const realLog = open({ header: { ...header, log: true }, steps });
+  const foreignRun = open({ header, steps: steps.map((step) => ({ ...step, effects: [] })) });
 
-  t.match(inRealLog, /This is the log of a real system, so you cannot continue it/);
-  t.match(inForeignRun, /the chapter's rules do not reproduce it/);
-  t.end();
-});
-
-test('the footer offers m only in a run that can be continued', (t) => {
-  const { header, steps } = election.trace;
-  const withoutEffects = { header, steps: steps.map((step) => ({ ...step, effects: [] })) };
-
-  const inOurRun = readerOf(election).press('right');
-  const inForeignRun = readerOf(buildLoadedRun(election.chapter, withoutEffects)).press('right');
-
-  t.match(inOurRun, /m move/);
-  t.doesNotMatch(inForeignRun, /m move/);
+  t.match(realLog.press('m'), /This is the log of a real system, so you cannot continue it/);
+  t.doesNotMatch(foreignRun.press('right'), /m move/);
+  t.match(foreignRun.press('m'), /the chapter's rules do not reproduce it/);
+  t.match(readerOf(election).press('right'), /m move/, 'our own run offers it');
   t.end();
 });
 

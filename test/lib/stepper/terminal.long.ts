@@ -6,7 +6,8 @@ import test from 'tape';
 import { chapterNamed } from '../../support.ts';
 import { restoreScreen, runInPseudoTerminal, skip, takeOverScreen } from '../../pseudo-terminal.ts';
 
-const stepper = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
+const stepper = `"${process.execPath}" chapters/01-roles/run.ts`;
+const stepperUnderTsx = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
 
 const rightArrow = '\u001b[C';
 const downArrow = '\u001b[B';
@@ -32,7 +33,7 @@ const afterQuitting = /^Now write the rules [^]*watch.* 1\r\ncode 0\r\nicanon\r\
 const textAfterRestore = (output) => output.split(restoreScreen)[1];
 
 test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, async (t) => {
-  const { terminal, sent, shows } = runInPseudoTerminal(t, stepper);
+  const { terminal, sent, shows } = runInPseudoTerminal(t, stepperUnderTsx);
   await shows(/Start of 7 steps/);
   t.ok(sent().startsWith(takeOverScreen), 'the stepper switches to a screen of its own');
 

@@ -6,11 +6,13 @@ import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { renderDiagramSvg } from '../../../lib/presentation/diagram/diagram.ts';
 import { ValidatingNode } from '../../../lib/grader/contract/contract.ts';
-import { buildScenarioHeader, recordScenario, recordRun } from '../../../lib/chapter/scenario.ts';
+import { buildScenarioHeader, recordRun } from '../../../lib/chapter/scenario.ts';
 import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import { formatRunAsText } from '../../../lib/stepper/print.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
+import { memoizePerTrace } from '../../../lib/trace/trace.ts';
 import { buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthrough.ts';
+import { runNamed } from '../../support.ts';
 import { pathsIn, throughJson, wrongValues } from '../grader/contract/malformed.ts';
 
 const chapters = [
@@ -76,10 +78,14 @@ function withOwnForm(node, form) {
   };
 }
 
+const listKindsOfPath = memoizePerTrace(({ steps }) => {
+  const paths = steps.flatMap(({ changed, effects }) => pathsIn({ state: changed, effects }));
+  return [...new Set(paths.map(([path]) => kindOf(path)))];
+});
+
 /** Draws a kind of path that occurs in this trace, maybe an extra field there, and an odd value. */
 function drawForm(random, trace) {
-  const paths = trace.steps.flatMap(({ changed, effects }) => pathsIn({ state: changed, effects }));
-  const kind = random.pick([...new Set(paths.map(([path]) => kindOf(path)))]);
+  const kind = random.pick(listKindsOfPath(trace));
   const extraField = random.chance(0.3) ? random.pick(unusedFields) : undefined;
   const value = wrongValues[random.between(0, wrongValues.length - 1)];
   return { kind, extraField, value };
@@ -101,12 +107,12 @@ export function outcomeOf(seed) {
   const random = randomFrom(seed);
   const chapter = random.pick(chapters);
   const scenario = random.pick(chapter.scenarios.filter(({ variant }) => !variant));
-  const original = recordScenario(chapter, scenario);
-  const form = drawForm(random, original.trace);
+  const original = runNamed(chapter.name, scenario.name).trace;
+  const form = drawForm(random, original);
 
   const node = new ValidatingNode(withOwnForm(chapter.node, form), chapter);
   function replay(run) {
-    for (const act of original.run.acts.slice(0, maxReplayedActs)) run.attempt(act);
+    for (const { act } of original.steps.slice(0, maxReplayedActs)) run.attempt(act);
   }
 
   try {

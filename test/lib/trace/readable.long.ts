@@ -3,10 +3,11 @@
 // 'shown', 'refused' (the grader doesn't accept that node), or a description of the error.
 
 import test from 'tape';
+import { isNightly } from '../../tiers.ts';
 import { outcomeOf } from './own-forms.ts';
 
 test('a run can be shown whatever value its node has in any field', (t) => {
-  const runCount = 400;
+  const runCount = isNightly ? 400 : 120;
 
   const outcomes = Array.from({ length: runCount }, (_, seed) => outcomeOf(seed));
 

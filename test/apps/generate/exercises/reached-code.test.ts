@@ -2,9 +2,10 @@
 // code needs. In each case here, `init` needs `start`, and an assigned rule needs `answer`.
 
 import test from 'tape';
-import { formatFullApiComment } from '../../../../apps/generate/exercises/exercise-api.ts';
 import { buildOwnBlank } from '../../../../apps/generate/exercises/own-blank.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
+import { findTypeMistakes } from '../../../../lib/type-check/type-mistakes.ts';
 import { longTest } from '../../../tiers.ts';
 import { definition, solution, writeMarkedChapter } from './marked-chapter.ts';
 
@@ -61,17 +62,18 @@ function buildWith(t, [declarations, inInit = 'h.start()', inRule = 'h.answer()'
     .replace('const limit =', `${declarations}\nconst limit =`)
     .replace('pingedBy: []', `pingedBy: ${inInit}`)
     .replace("if (from !== 'SECRET action'", `if (${inRule}`);
-  return buildOwnBlank(loadOwnChapter(writeMarkedChapter(t, { 'pings.ts': text, ...files })));
+  const chapter = loadOwnChapter(writeMarkedChapter(t, { 'pings.ts': text, ...files }));
+  return { chapter, ...buildOwnBlank(chapter) };
 }
 
 for (const [shape, code] of Object.entries(separable)) {
   longTest(`of ${shape}, the blank omits the member that only an assigned rule uses`, (t) => {
-    const { text, sharedHelpers } = buildWith(t, code);
+    const { chapter, text, sharedHelpers } = buildWith(t, code);
 
     t.deepEqual(text.match(/.*SECRET.*/g), null);
     // Every case has `isFollower`, which a given rule and an assigned rule use.
     t.deepEqual(sharedHelpers, ['isFollower']);
-    t.doesNotThrow(() => formatFullApiComment(text, 'pings.ts'), 'the blank has no type error');
+    t.deepEqual(findTypeMistakes(buildSubmittedFromText(chapter, text)), []);
     t.end();
   });
 }

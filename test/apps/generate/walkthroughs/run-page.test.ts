@@ -92,29 +92,17 @@ function findLastRunInLesson(chapter) {
   return pictures.at(-1)?.[1];
 }
 
-test('the run with which a lesson ends is the only one that is marked `closesChapter`', (t) => {
+test("a lesson's closing run is marked so, and is read last, apart from runs that repeat a point", (t) => {
+  t.ok(chapters.some(findLastRunInLesson), 'the closing runs are found');
+
   for (const chapter of chapters) {
     const lastRun = findLastRunInLesson(chapter);
 
-    const marked = chapter.scenarios.filter(({ closesChapter }) => closesChapter);
-
-    t.deepEqual(
-      marked.map(({ name }) => name),
-      lastRun ? [lastRun] : [],
-      chapter.name,
-    );
-  }
-  t.end();
-});
-
-test("the run with which a lesson ends is read last, apart from runs that repeat another's point", (t) => {
-  const chaptersWithClosingRun = chapters.filter(findLastRunInLesson);
-
-  t.ok(chaptersWithClosingRun.length > 0);
-  for (const chapter of chaptersWithClosingRun) {
+    const marked = chapter.scenarios.filter((each) => each.closesChapter).map(({ name }) => name);
     const lastRead = listScenariosInReadingOrder(chapter).findLast(({ repeats }) => !repeats);
 
-    t.equal(lastRead.name, findLastRunInLesson(chapter), chapter.name);
+    t.deepEqual(marked, lastRun ? [lastRun] : [], chapter.name);
+    if (lastRun) t.equal(lastRead.name, lastRun, chapter.name);
   }
   t.end();
 });

@@ -12,7 +12,7 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { fileWith, places } from './lines.ts';
-import { longTest } from '../../../tiers.ts';
+import { longTest, sampleUnlessNightly } from '../../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const backoff = chapterNamed('05-conflict-backoff');
@@ -144,7 +144,7 @@ longTest('a mistake without an obvious fix gets one message, free of compiler ja
     'if (reply > me) return;': /^Operator `>` cannot be applied/,
     'for (const each of me) console.log(each);': /^The state of a node must have/,
     'me[peer] = 1;': /can't be used to index the state of a node/,
-    'const { foo } = act;': /has no field or method `foo`/,
+    'const { foo } = act;': /^This value has no field or method `foo`/,
     'act.broadcast(me);': /must be a message/,
     'act.broadcast(reply.success);': /must be a message/,
     "act.broadcast({ type: 'Ping' });": /This is `'Ping'`, but it must be/,
@@ -258,15 +258,14 @@ test('lines that only look like a mistake get no message', (t) => {
 });
 
 longTest('our exercises and solutions get no message', (t) => {
-  for (const chapter of gradedChapters) {
+  for (const chapter of sampleUnlessNightly(gradedChapters, 3)) {
     const exercise = readPackageFile(exerciseFile(chapter));
-
     t.deepEqual(findMistakes(chapter, exercise), [], `the exercise of ${chapter.name}`);
-    t.deepEqual(
-      findMistakes(chapter, solutionText(chapter)),
-      [],
-      `the solution of ${chapter.name}`,
-    );
+  }
+
+  for (const chapter of sampleUnlessNightly(gradedChapters, 2)) {
+    const solution = solutionText(chapter);
+    t.deepEqual(findMistakes(chapter, solution), [], `the solution of ${chapter.name}`);
   }
   t.end();
 });
@@ -423,13 +422,6 @@ longTest('a syntax error asks for a comma only if a comma is what is missing', (
   );
   t.match(noCommaAtEnd, /^A `,` is missing/);
   t.match(noCommaInCall, /^A `,` is missing/);
-  t.end();
-});
-
-longTest('an unknown field in a destructuring gets a message without an empty name', (t) => {
-  const [[message]] = findMessagesPerLine(inChapter4, ['const { foo } = act;']);
-
-  t.match(message, /^This value has no field or method `foo`/);
   t.end();
 });
 
