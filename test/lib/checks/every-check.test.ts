@@ -7,7 +7,7 @@ import test from 'tape';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chapters } from '../../../chapters/chapters.ts';
 import { planRuns } from '../../../lib/grader/judge/plans.ts';
-import { playPlan } from '../../../lib/grader/judge/play.ts';
+import { nameOfRun, playPlan } from '../../../lib/grader/judge/play.ts';
 import { harms } from '../../bugs/harm/harms.ts';
 import { stored } from '../../bugs/results.ts';
 import { failingNodes } from './failing-nodes.ts';
@@ -15,9 +15,6 @@ import { longTest } from '../../tiers.ts';
 
 const checks = chapters.flatMap(({ rubric }) => rubric.checks);
 const hasHarmRun = (name: string) => harms.some(({ property }) => property.name === name);
-
-/** A plan is the script and the seed of one of the grader's runs, such as "recovery 0". */
-const nameOfPlan = ({ script, seed }) => `${script.name} ${seed}`;
 
 test('every check of every rubric has a node that fails it', (t) => {
   // This test only compares names. harm.test.ts and zoo.long.ts play the runs.
@@ -48,7 +45,7 @@ longTest(
       const assignment = assignmentNamed(chapter)!;
       const { rubric } = assignment;
       const allPlans = planRuns(assignment, 1);
-      const listedPlans = allPlans.filter((plan) => nameOfPlan(plan) === listedRun);
+      const listedPlans = allPlans.filter((plan) => nameOfRun(plan) === listedRun);
 
       // If the listed run is wrong, search all runs, so that the failure names a right one.
       const failingPlan =
@@ -57,7 +54,7 @@ longTest(
       const failingForOurNode = findFailingPlan(listedPlans, assignment.node, rubric, checkName);
 
       t.equal(
-        failingPlan && nameOfPlan(failingPlan),
+        failingPlan && nameOfRun(failingPlan),
         listedRun,
         `the run in which a node fails "${checkName}"`,
       );

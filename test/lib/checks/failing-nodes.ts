@@ -42,10 +42,6 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Faulty
       "out.push({ type: 'restartTimer', timer: 'heartbeat' }); }",
     ),
   ],
-  'A leader without a majority steps down': [
-    'deaf-leader 0',
-    without('06-partitions', 'step-down'),
-  ],
   // A leader steps down on any rejection in its term.
   'A leader survives a late rejection': [
     'late-heartbeats 0',
@@ -75,11 +71,6 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Faulty
     'replicates 0',
     editedFigure2('node.currentTerm + 1, node.id', 'node.currentTerm + 1, null'),
   ],
-  // Only a follower starts an election, so a candidate never tries again.
-  'An election timeout starts an election': [
-    'recovery 0',
-    editedFigure2("!== 'leader') startElection", "=== 'follower') startElection"),
-  ],
   // A voter ignores the candidate's term.
   'A candidate of an older term gets no vote': [
     'recovery 0',
@@ -87,11 +78,6 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Faulty
   ],
   // A voter ignores whether the candidate's log is up to date.
   'Leader Completeness': ['recovery 1', editedFigure2('&& isUpToDate', '')],
-  // A request without entries skips the consistency check.
-  'A heartbeat is checked like entries': [
-    'power-failure 0',
-    editedFigure2('termAt(node, prevLogIndex) === prevLogTerm', '(entries.length === 0 || $&)'),
-  ],
   // A candidate sends heartbeats as it starts its election.
   'Only a leader sends entries': [
     'replicates 0',
@@ -109,11 +95,6 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Faulty
       '[{ term: node.currentTerm, command }]);',
       "$& out.push({ type: 'answer', command, applied: true, leaderId: node.id });",
     ),
-  ],
-  // A node that turns a client away names itself as the leader.
-  'Clients are sent to a leader': [
-    'power-failure 0',
-    editedFigure2('leaderId: node.leaderId', 'leaderId: node.id'),
   ],
   // After a success, nextIndex becomes matchIndex instead of matchIndex + 1.
   'nextIndex is after matchIndex': [
@@ -137,10 +118,6 @@ export const failingNodes: Readonly<Record<string, readonly [run: string, Faulty
   'A commit needs more than half': [
     'steady-leader 1',
     editedFigure2('isMajority(node, copies)', '2 * copies > node.peers.length'),
-  ],
-  'An election needs pre-votes from a majority': [
-    'found-by-search 0',
-    without('07-prevote', 'count-pre-vote', 'the reply is about the next term'),
   ],
   'A contact timer ends the refusal of pre-votes': ['quiet-return 0', fromZoo('no-contact-timer')],
   'A term is written before it is sent': ['power-failure 0', fromZoo('newer-term-not-written')],

@@ -19,11 +19,12 @@ import { Run } from '../../../lib/cluster/run.ts';
 import { readPackageFile } from '../../../lib/files/root.ts';
 import { holdsLease } from '../../../lib/presentation/moment/leases.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
+import { chapterNamed } from '../../support.ts';
+import { isNightly } from '../../tiers.ts';
 
 /** Allows the reader to make `expire` moves. */
 const powers = { expire: true };
 const nodes = ['A', 'B', 'C'];
-const chapterNamed = (name) => chapters.find((chapter) => chapter.name === name);
 
 /** Lists the node of each election timeout among these acts. */
 const listTimedOutNodes = (acts) =>
@@ -92,7 +93,7 @@ test('in every figure, no other node times out for as long as an election takes'
 test('timing out an isolated node again and again leaves the others alone', (t) => {
   const clickCount = 5;
   for (const chapterName of ['06-partitions', '07-prevote', '09-clients']) {
-    for (let seed = 1; seed <= 10; seed++) {
+    for (let seed = 1; seed <= (isNightly ? 10 : 3); seed++) {
       const label = `${chapterName}, seed ${seed}`;
       const { run, leader, follower, other } = electLeader(chapterName, seed);
       run.partition([follower], [leader, other]);
@@ -115,7 +116,8 @@ test('after a crash of the leader, the node that the reader times out takes over
   for (const chapterName of ['01-roles', '03-voting', '07-prevote', '11-membership']) {
     const failingSeeds = [];
 
-    for (let seed = 0; seed < 50; seed++) {
+    // The seeds cover the 50 ms between two heartbeats.
+    for (let seed = 0; seed < 50; seed += isNightly ? 1 : 4) {
       const { run, leader, follower } = electLeader(chapterName, seed);
       run.crash(leader);
       run.deliverAll();
@@ -131,7 +133,7 @@ test('after a crash of the leader, the node that the reader times out takes over
 
 test("a leader's lease ends before the follower that backs it is timed out", (t) => {
   for (const chapterName of ['09-clients', '11-membership']) {
-    for (let seed = 1; seed <= 20; seed++) {
+    for (let seed = 1; seed <= (isNightly ? 20 : 6); seed++) {
       const label = `${chapterName}, seed ${seed}`;
       const { run, node, leader, follower, other } = electLeader(chapterName, seed);
 

@@ -13,9 +13,9 @@ import { selectChecksForNode, playPlan } from '../../../lib/grader/judge/play.ts
 import { twoDigitTerms } from '../../../lib/trials/safety/two-digit-terms.ts';
 import { MissedGoalError, playTrial } from '../../../lib/trials/trial.ts';
 import { bugs } from '../../bugs/bugs.ts';
+import { stored } from '../../bugs/results.ts';
 import { hosts } from '../../plain/family/hosts.ts';
 import { nodeWith } from '../../plain/family/node.ts';
-import { guardsCommitted } from './safety/commit-index-slips.ts';
 
 /** The faulty node of this name in test/bugs/, the zoo. */
 const inZoo = (name) => bugs.find((bug) => bug.name === name);
@@ -42,67 +42,40 @@ const failedWithoutPart = gradedChapters
   .flatMap(readKnownFindings)
   .flatMap(({ trial }) => trial ?? []);
 
-/** For each trial, a node that fails it, and the assignment in which it does. */
+/** Nor do the trials that have all the witnesses of a mistake, which test/bugs/zoo.long.ts plays. */
+const failedInZoo = stored.mistakes.flatMap(({ witnesses }) => {
+  // A witness is a trial and a seed, such as "relay 0".
+  const trials = new Set(witnesses.map((witness) => witness.split(' ')[0]));
+  return trials.size === 1 ? [...trials] : [];
+});
+
+/** For each other trial, a node that fails it, and the assignment in which it does. */
 const failedBy = {
   // These trials have a goal, which the node misses.
-  'majority-elects': inZoo('own-vote-not-counted'),
-  replicates: inZoo('never-stores-an-entry'),
   successor: inZoo('plain-commits-its-tail-after-a-heartbeat'),
   'inherited-entries': inZoo('no-entry-at-election'),
-  'storms-with-restarts': inZoo('commits-only-after-a-reply'),
-  'exactly-once': inZoo('one-session-for-all'),
-  'interrupted-snapshots': inZoo('new-snapshot-restarts-the-transfer'),
   'new-member-leads': inZoo('no-vote-for-strangers'),
-  'constant-changes': inZoo('new-votes-do-not-count'),
   'batched-writes': withoutBatching,
   'batched-reads': withoutBatching,
   'large-messages': withoutBatching,
-  'election-quorums': inZoo('own-vote-not-counted'),
   'leader-quorums': inZoo('own-log-not-counted'),
-  'single-faults': inZoo('prev-term-compared-with-last-term'),
-  'constant-writes': inZoo('commits-only-the-whole-log'),
-  'follower-restarts': inZoo('plain-heartbeats-back-off'),
   'removal-under-writes': inZoo('joint-left-only-when-idle'),
   'deposed-during-transfer': inZoo('transfer-outlives-its-term'),
-  'deposed-during-change': inZoo('change-outlives-its-term'),
-  'half-sent-changes': inZoo('removed-follower-retires-early'),
-  'requests-before-changes': inZoo('last-voter-forgets-its-reads'),
 
   // The others have no goal, and the node violates a check in them.
-  'two-digit-terms': inZoo('last-terms-compared-as-text'),
-  'small-commits': inZoo('one-follower-commits'),
-  'small-resends': guardsCommitted,
-  'small-votes': inZoo('vote-without-comparing-logs'),
-  'small-repairs': inZoo('prev-term-not-compared'),
-  'small-restarts': inZoo('last-index-on-disk-never-shrinks'),
-  'rounds-of-three': inZoo('stale-leader-accepted'),
   'rounds-of-five': inZoo('plain-votes-kept'),
   rough: inZoo('vote-counted-twice'),
   'late-heartbeats': inZoo('deposed-by-any-rejection'),
   rivals: inZoo('plain-votes-twice'),
-  'awkward-requests': inZoo('conflict-is-no-contact'),
   'old-tail': inZoo('plain-whole-log-acknowledged'),
   'late-rejections': inZoo('next-index-below-one'),
-  'sent-too-far-back': inZoo('leader-commit-up-to-own-log'),
-  'far-behind': inZoo('commits-beyond-a-batch'),
-  'reads-after-election': inZoo('read-before-term-commit'),
   'reads-at-old-leader': inZoo('read-at-once'),
-  'reads-at-followers': inZoo('follower-reads-unconfirmed'),
-  'reads-after-restart': inZoo('only-node-reads-before-it-leads'),
   'early-votes': inZoo('lease-outlasts-an-old-timer'),
   'late-snapshots': inZoo('older-snapshot-installed'),
   'snapshot-again': inZoo('installed-again'),
   'vote-after-snapshot': inZoo('empty-log-is-old'),
-  'crossed-snapshots': inZoo('completed-by-an-older-snapshot'),
-  'snapshot-of-prefix': inZoo('install-reverts-members'),
-  'interrupted-vote': inZoo('plain-trusts-a-torn-vote'),
   'repeated-messages': inZoo('start-of-log-after-snapshot'),
-  'discarded-configuration': inZoo('install-keeps-discarded-members'),
-  'lease-with-learners': inZoo('lease-counts-learners'),
-  'rival-of-successor': inZoo('votes-again-in-a-transfer'),
   'rival-proposals': inZoo('own-value-always'),
-  'returning-proposer': inZoo('acceptances-never-cleared'),
-  relay: inZoo('installed-snapshot-sent-with-a-stale-term'),
   bursts: inZoo('indexes-sorted-as-text'),
   'leads-again': plantMistake('keeps-progress-when-reelected', 'eight-by-term'),
   'back-by-a-hint': plantMistake('commits-past-the-request', 'twenty-pipelined'),
@@ -127,8 +100,9 @@ function listTrialNames({ rubric }) {
 test('a faulty node is listed for every trial of every assignment', (t) => {
   const assignments = [...gradedChapters, ...milestones, withFeatures(featureNames)];
   const names = [...new Set(assignments.flatMap(listTrialNames))];
+  const failed = [...Object.keys(failedBy), ...failedWithoutPart, ...failedInZoo];
 
-  const leftOut = names.filter((name) => !(name in failedBy) && !failedWithoutPart.includes(name));
+  const leftOut = names.filter((name) => !failed.includes(name));
 
   t.deepEqual(leftOut, [], 'each trial needs a line in failedBy');
   t.end();

@@ -5,7 +5,6 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { singleFaults } from '../../../../lib/trials/liveness/bare-majority.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
@@ -14,13 +13,7 @@ import { stalls } from '../../../bugs/stalls.ts';
 import { designOf } from '../../../plain/family/design.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { longTest } from '../../../tiers.ts';
-
-/** Grades a node by the runs that `isWanted` picks, and by no others. */
-function gradeByRuns(assignmentName, node, isWanted) {
-  const assignment = assignmentNamed(assignmentName);
-  const plans = planRuns(assignment, 1).filter(isWanted);
-  return assessNode(assignment, node, 1, { plans });
-}
+import { gradeByRuns } from '../some-runs.ts';
 
 /** The failed tests, after the extra runs that demand progress, such as the bare-majority runs. */
 function findStalls(assignmentName, node) {

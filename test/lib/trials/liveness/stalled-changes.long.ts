@@ -4,25 +4,21 @@
 import test from 'tape';
 import * as chapter11 from '../../../../chapters/11-membership/membership.ts';
 import { caughtUp, newcomers } from '../../../../chapters/11-membership/state.ts';
-import { chapter } from '../../../../chapters/11-membership/teaching/chapter.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { deafLeader } from '../../../../lib/trials/liveness/partitions.ts';
 import { changesOfMembers } from '../../../../lib/trials/liveness/membership.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { inChapter11 } from '../../../bugs/in-chapter.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
+import { gradeByRuns, runsNamed } from '../some-runs.ts';
 
 const seedWithConstantWrites = 2;
 
 /** Grades a node of chapter 11 by that one run, and returns the failed tests. */
 function findFailures(node) {
-  const plans = planRuns(chapter, 1).filter(
-    ({ goal, seed }) => goal === changesOfMembers && seed === seedWithConstantWrites,
-  );
-  const results = assessNode(chapter, node, 1, { plans }).unexplained();
+  const isPlayed = runsNamed(`changes-of-members ${seedWithConstantWrites}`);
+  const results = gradeByRuns('11-membership', node, isPlayed).unexplained();
   return results.filter(({ status }) => status === 'failed');
 }
 

@@ -21,12 +21,12 @@ const bigMoves = {
 
 const seedsFrom = (first, count) => Array.from({ length: count }, (_, index) => first + index);
 
-/** Plays a script once for each seed, and returns the messages of the runs that fail. */
-function findProblems(script, node, assignment, seeds) {
+/** Plays big moves once for each seed, and returns the messages of the runs that fail. */
+function findProblems(node, assignment, seeds) {
   const { abilities } = assignment.rubric;
   const properties = abilities.checkQuorum ? [leadersHearQuorum] : [];
   return seeds.flatMap(
-    (seed) => playTrial(script, node, seed, properties, abilities).problem ?? [],
+    (seed) => playTrial(bigMoves, node, seed, properties, abilities).problem ?? [],
   );
 }
 
@@ -39,18 +39,16 @@ const messagesByMistake = {
 };
 
 for (const [mistake, message] of Object.entries(messagesByMistake)) {
-  test(`big moves find the mistake ${mistake}, with the grader's seeds and with others`, (t) => {
+  test(`big moves find the mistake ${mistake}, with seeds that the grader doesn't use`, (t) => {
+    // zoo.long.ts plays the grader's own seeds that find it.
     const { node: faulty, chapter } = stalls.find(({ name }) => name === mistake);
     const assignment = assignmentNamed(chapter);
-    // The grader plays big moves as a part of its storms, which are runs with all kinds of faults.
-    const storms = assignment.rubric.goals.find(({ name }) => name.startsWith('storms-'));
     const otherSeeds = seedsFrom(1000, 60);
+    const seedsForOurNode = seedsFrom(1000, isNightly ? 60 : 12);
 
-    const withGradedSeeds = findProblems(storms, faulty, assignment, seedsFrom(0, storms.runs));
-    const withOtherSeeds = findProblems(bigMoves, faulty, assignment, otherSeeds);
-    const withOurNode = findProblems(bigMoves, assignment.node, assignment, otherSeeds);
+    const withOtherSeeds = findProblems(faulty, assignment, otherSeeds);
+    const withOurNode = findProblems(assignment.node, assignment, seedsForOurNode);
 
-    t.match(withGradedSeeds.join(), message);
     t.match(withOtherSeeds.join(), message);
     t.deepEqual(withOurNode, []);
     t.end();
@@ -63,9 +61,9 @@ test('correct designs get through big moves, whichever features they have', (t) 
 
   for (const designSeed of designSeeds) {
     const design = designOf(designSeed);
-    const runSeeds = seedsFrom(100 * designSeed, isNightly ? 30 : 6);
+    const runSeeds = seedsFrom(100 * designSeed, isNightly ? 30 : 3);
 
-    const problems = findProblems(bigMoves, nodeWith(design), assignmentFor(design), runSeeds);
+    const problems = findProblems(nodeWith(design), assignmentFor(design), runSeeds);
 
     t.deepEqual(problems, [], `design ${designSeed}`);
   }

@@ -1,13 +1,11 @@
 // The grader takes away all nodes but a minimal quorum (a smallest set with which Raft must work),
-// and expects progress. It must never keep too few, and must catch a node that needs more. The
-// option `leader` says whether that quorum should include the leader ('stays') or not ('goes').
+// and expects progress. It must never keep too few. test/bugs/too-many.ts has nodes that need more.
+// The option `leader` says whether that quorum should include the leader ('stays') or not ('goes').
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { changeVotersTo, votersOf } from '../../../../lib/trials/drivers/administrator.ts';
 import {
   findOrWaitForLeader,
@@ -17,13 +15,12 @@ import {
   findMinimalQuorum,
   withMinimalQuorum,
 } from '../../../../lib/trials/nemesis/minimal-quorum.ts';
-import { changesOfMembers, unreachableNode } from '../../../../lib/trials/liveness/membership.ts';
 import { stormsWithChanges } from '../../../../lib/trials/liveness/survive-storms.ts';
 import { firstNodeIds, nodesExcept, playTrial } from '../../../../lib/trials/trial.ts';
-import { tooMany } from '../../../bugs/too-many.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 import { majorityOfTheUnion } from '../../../bugs/edited.ts';
 import { longTest } from '../../../tiers.ts';
+import { gradeByRuns, runsNamed } from '../some-runs.ts';
 
 const membership = assignmentNamed('11-membership');
 
@@ -117,22 +114,6 @@ test('if a change of voters makes the quorum too small, another is chosen withou
   t.end();
 });
 
-longTest('each faulty node that needs more than a quorum fails a run about membership', (t) => {
-  for (const { name, node } of tooMany) {
-    const findProblem = (trial, seed) =>
-      playTrial(trial, node, seed, [], membership.rubric.abilities).problem;
-
-    // In changesOfMembers, seed 1 has crashes, and seed 0 has lost messages.
-    const problem =
-      findProblem(changesOfMembers, 1) ??
-      findProblem(changesOfMembers, 0) ??
-      findProblem(unreachableNode, 0);
-
-    t.ok(problem, name);
-  }
-  t.end();
-});
-
 longTest(
   'without PreVote, new nodes whose terms are ahead do not keep a change from ending',
   (t) => {
@@ -155,9 +136,12 @@ longTest(
   'a node that waits for a majority of all voters together is told who was up',
   async (t) => {
     const node = await majorityOfTheUnion();
-    const plans = planRuns(membership, 1).filter(({ goal }) => goal === changesOfMembers);
 
-    const results = assessNode(membership, node, 1, { plans }).unexplained();
+    const results = gradeByRuns(
+      membership.name,
+      node,
+      runsNamed('changes-of-members 1'),
+    ).unexplained();
 
     const { id, verdict, details } = results.find(({ status }) => status === 'failed');
     t.equal(id, '11-membership/changes-of-members');

@@ -4,92 +4,57 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { LimitError } from '../../../../lib/student-code/errors.ts';
-import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
 import { designOf } from '../../../plain/family/design.ts';
+import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
-import { pythonWith } from '../../../plain/python.ts';
 import { readProbeCommits } from '../../../bugs/edited.ts';
+import { gradeByRuns, runsOfKind } from '../some-runs.ts';
 
 const repairAssignment = assignmentNamed('capstone-repair');
 
-function gradeByHeavyRuns(assignment, node) {
-  const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
-  return assessNode(assignment, node, 1, { plans });
-}
+const gradeByHeavyRuns = ({ name }, node) => gradeByRuns(name, node, runsOfKind('heavy'));
 
-/**
- * The mistake, as an edit of raft.py. The original follower limits leaderCommit to the last entry
- * of the request. This one limits it to the end of its own log, which may have conflicting entries.
- */
-const commitPastBatch = [['["leaderCommit"], last_new)', '["leaderCommit"], len(me["log"]))']];
-
-/**
- * Correct edits that let the mistake show. The original leader backs off by one entry. This one
- * skips to the first index of a term, so a batch can end before the entries that conflict.
- */
-const backOffByTerm = [
-  // A rejection gets a hint: the index after the log, or the first one of the conflicting term.
-  [
-    'index=prev)',
-    'index=prev, hint=len(me["log"]) + 1 if prev > len(me["log"]) else ' +
-      '[entry["term"] for entry in me["log"]].index(term_at(me, prev)) + 1)',
-  ],
-  // The leader sets nextIndex to that hint.
-  ['[peer] -= 1', '[peer] = max(m["hint"], me["matchIndex"][peer] + 1)'],
-];
-
-/** Starts a correct Python node with this batch size and these edits, for the time of `use`. */
-function withPythonNode({ batchSize, mistake = [] }, use) {
-  const edits = [['BATCH = 4', `BATCH = ${batchSize}`], ...backOffByTerm, ...mistake];
-  const node = new ProcessNode(pythonWith('test/plain/raft.py', edits));
-  try {
-    use(node);
-  } finally {
-    node.stop();
-  }
-}
+/** Its leader goes back by whole terms, so a batch can end before the entries that conflict. */
+const buildBatchingNode = (entriesPerMessage, mistake?) =>
+  nodeWith({ ...hosts['eight-by-term'], names: 'usual', noOp: 'none', entriesPerMessage, mistake });
 
 test('a follower that commits past the end of a batch is unsafe, with batches of 3 to 32', (t) => {
   for (const batchSize of [3, 4, 8, 16, 32]) {
     for (const assignment of [repairAssignment, assignmentNamed('capstone-restart')]) {
-      withPythonNode({ batchSize, mistake: commitPastBatch }, (node) => {
-        const { unsafe } = gradeByHeavyRuns(assignment, node).verdict;
+      const node = buildBatchingNode(batchSize, 'commits-past-the-request');
 
-        t.equal(
-          unsafe?.harm,
-          'A node can apply the wrong entry, or an entry that it does not have.',
-          `${assignment.name}, batches of ${batchSize}`,
-        );
-      });
+      const { unsafe } = gradeByHeavyRuns(assignment, node).verdict;
+
+      t.equal(
+        unsafe?.harm,
+        'A node can apply the wrong entry, or an entry that it does not have.',
+        `${assignment.name}, batches of ${batchSize}`,
+      );
     }
   }
   t.end();
 });
 
 test('a commit past the batch is shown in at most 35 steps, and blamed on the right rule', (t) => {
-  withPythonNode({ batchSize: 4, mistake: commitPastBatch }, (node) => {
-    const { shortest, cause } = gradeByHeavyRuns(repairAssignment, node).explained().diagnosis;
+  const node = buildBatchingNode(4, 'commits-past-the-request');
 
-    t.ok(shortest.acts.length <= 35, `${shortest.acts.length} steps`);
-    t.equal(cause?.rule, 'learn-commit-index');
-  });
+  const { shortest, cause } = gradeByHeavyRuns(repairAssignment, node).explained().diagnosis;
+
+  t.ok(shortest.acts.length <= 35, `${shortest.acts.length} steps`);
+  t.equal(cause?.rule, 'learn-commit-index');
   t.end();
 });
 
-test('the Python node passes without a mistake, even with batches of one entry', (t) => {
-  withPythonNode({ batchSize: 1 }, (node) => {
-    const results = gradeByHeavyRuns(repairAssignment, node).unexplained();
+test('a node without a mistake passes, even with batches of one entry', (t) => {
+  const results = gradeByHeavyRuns(repairAssignment, buildBatchingNode(1)).unexplained();
 
-    const failures = results.filter(({ status }) => status === 'failed');
-    t.deepEqual(failures, []);
-  });
+  const failures = results.filter(({ status }) => status === 'failed');
+  t.deepEqual(failures, []);
   t.end();
 });
 

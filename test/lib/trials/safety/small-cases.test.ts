@@ -6,7 +6,6 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { runActs } from '../../../../lib/search/shorten.ts';
 import { smallCommits, smallVotes } from '../../../../lib/trials/safety/small-cases.ts';
@@ -16,13 +15,9 @@ import { figure2With } from '../../../bugs/plain.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { commitsWhatItKeeps, guardsCommitted } from './commit-index-slips.ts';
 import { longTest } from '../../../tiers.ts';
+import { gradeByRuns, runsOfKind } from '../some-runs.ts';
 
-/** Grades a node by the assignment's small cases, and by no other run. */
-function gradeBySmallCases(assignmentName, node) {
-  const assignment = assignmentNamed(assignmentName);
-  const plans = planRuns(assignment, 1).filter(({ kind }) => kind === 'small');
-  return assessNode(assignment, node, 1, { plans });
-}
+const gradeBySmallCases = (name, node) => gradeByRuns(name, node, runsOfKind('small'));
 
 /**
  * Plays all these cases with a correct node, and counts the distinct situations that occur.

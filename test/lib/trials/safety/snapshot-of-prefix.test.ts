@@ -1,6 +1,7 @@
 // In the grader's run `snapshotOfPrefix`, the follower B installs a snapshot that covers only the
 // start of its log. B must keep the later entries, and go on using a configuration among them. The
-// run must bring that about with different correct designs of Raft, and catch a faulty follower.
+// run must bring that about with different correct designs of Raft. The zoo's
+// `install-reverts-members` is a follower that it catches.
 
 import test from 'tape';
 import { compactLog } from '../../../../chapters/13-database/database.ts';
@@ -11,7 +12,6 @@ import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { snapshotOfPrefix } from '../../../../lib/trials/safety/snapshot-of-prefix.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { paces } from '../../../plain/family/paces.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -106,17 +106,5 @@ test('a node that never installs such a snapshot, or never compacts, passes', (t
 
     t.equal(problem, undefined, Object.keys(choices).join());
   }
-  t.end();
-});
-
-test('a follower that goes back to the voters of the snapshot is caught', (t) => {
-  // `correct` is the same node without the mistake.
-  const { node, correct } = bugs.find(({ name }) => name === 'install-reverts-members');
-
-  const keptByCorrectNode = findKeptEntriesOrViolation(correct);
-  const violation = findKeptEntriesOrViolation(node);
-
-  t.deepEqual(keptByCorrectNode, ['configuration']);
-  t.equal(violation.property, 'The latest configuration is in force');
   t.end();
 });

@@ -39,14 +39,3 @@ test('a node that sends an installed snapshot on with a stale term is caught', (
   t.match(problem ?? '', /the snapshot of E has .* lastIncludedTerm 0/);
   t.end();
 });
-
-test('a node that restarts with a snapshot and the rest of a conflicting log is caught', (t) => {
-  const { node, correct } = bugs.find(({ name }) => name === 'conflicting-log-survives-a-crash');
-
-  const withMistake = playRelay(node);
-  const withoutMistake = playRelay(correct);
-
-  t.equal(withMistake.run.violation?.property, logMatching.name);
-  t.equal(withoutMistake.problem, undefined);
-  t.end();
-});

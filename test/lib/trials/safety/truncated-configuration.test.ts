@@ -8,7 +8,6 @@ import { logOf } from '../../../../lib/node/log.ts';
 import { discardedConfiguration } from '../../../../lib/trials/safety/discarded-configuration.ts';
 import { snapshotEnds } from '../../../../lib/trials/safety/truncated-configuration.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import { chapterNamed } from '../../../support.ts';
@@ -74,13 +73,6 @@ const forgetsEarlierVoters = ({ end, latestIndex, initial }) => end < latestInde
 
 test('our node passes wherever its snapshot ends', (t) => {
   for (const end of snapshotEnds) t.equal(findProblem(ourNode, end), undefined, end);
-  t.end();
-});
-
-test('our node fails if it forgets its earlier configurations in a rollback', (t) => {
-  const { node } = bugs.find(({ name }) => name === 'rollback-forgets-earlier-members');
-
-  t.match(findProblem(node, 'before'), wrongVoters);
   t.end();
 });
 
