@@ -4,7 +4,6 @@
 
 import test from 'tape';
 import { buildChallengeSetting } from '../../apps/website/browser/challenges/setting.ts';
-import { chapters } from '../../chapters/chapters.ts';
 import { playAttempt, listAttemptMoments } from '../../lib/chapter/game/attempt.ts';
 import {
   describeRefusalCondition,
@@ -15,11 +14,11 @@ import { buildChallengeRun } from '../../lib/stepper/game.ts';
 import { formatChallenge } from '../../lib/stepper/open-challenge.ts';
 import { computeNodeGrouping } from '../../lib/presentation/picture/groups.ts';
 import { listStillMessageGroups } from '../../lib/presentation/picture/message-groups.ts';
+import { gameNamed } from './challenges-search.ts';
 
 /** Plays these moves, or else the solution. `moment` is the state of the cluster at the end. */
 function play(name: string, moves?: string[]) {
-  const chapter = chapters.find(({ challenges }) => challenges?.some((each) => each.name === name));
-  const challenge = chapter.challenges.find((each) => each.name === name);
+  const { chapter, challenge } = gameNamed(name);
   const played = playAttempt(chapter, challenge, moves ?? challenge.solution);
   return { chapter, challenge, played, moment: listAttemptMoments(played).at(-1) };
 }
@@ -30,8 +29,8 @@ function play(name: string, moves?: string[]) {
  */
 const restartWithNoOp = ['talk A B', 'crash B', 'restart B'];
 
-test('the terminal says who has refused a vote in a talk, and which condition has failed', (t) => {
-  const { chapter, challenge } = play('vote-twice', []);
+test('the terminal says who has refused a vote in a talk and why, and draws the no-op behind it', (t) => {
+  const { chapter, challenge } = gameNamed('vote-twice');
 
   const printed = formatChallenge(
     buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
@@ -42,6 +41,8 @@ test('the terminal says who has refused a vote in a talk, and which condition ha
     printed.replaceAll(/\s+/g, ' '),
     /Refused B refuses to vote for C: .* “the candidate's log is at least as up to date” of the rule grant-vote/,
   );
+  // "B  follower  1      1:no-op  has restarted"
+  t.match(printed, /B +follower.*1:no-op/);
   t.end();
 });
 
@@ -97,18 +98,6 @@ test('a talk mentions a refused vote even if the voter has adopted a term', (t) 
   t.end();
 });
 
-test('the terminal draws the no-op that has cost a candidate a vote', (t) => {
-  const { chapter, challenge } = play('vote-twice', []);
-
-  const printed = formatChallenge(
-    buildChallengeRun(chapter, challenge, [...restartWithNoOp, 'talk B C']),
-  );
-
-  // "B  follower  1      1:no-op  has restarted"
-  t.match(printed, /B +follower.*1:no-op/);
-  t.end();
-});
-
 test('the labels between two nodes count every message in flight, even one that is not drawn', (t) => {
   // A sends B three messages: a heartbeat, one entry, and two entries. Only two get a label.
   const moves = ['heartbeat A', 'ask A x=1', 'ask A x=1'];
@@ -129,7 +118,7 @@ test('the labels between two nodes count every message in flight, even one that 
 });
 
 test('the terminal draws an old heartbeat beside a newer entry', (t) => {
-  const { chapter, challenge } = play('late-eraser', []);
+  const { chapter, challenge } = gameNamed('late-eraser');
 
   const printed = formatChallenge(
     buildChallengeRun(chapter, challenge, ['heartbeat A', 'ask A x=1']),
@@ -164,7 +153,7 @@ test('the move that asks for x+=0 has a label that explains the command', (t) =>
 });
 
 test("in every picture of bug-of-2015, A is on the left, and the frame of B's voters has one color", (t) => {
-  const { chapter, challenge } = play('bug-of-2015', []);
+  const { chapter, challenge } = gameNamed('bug-of-2015');
 
   const groupings = buildChallengeSetting(chapter, challenge).scenes.map(computeNodeGrouping);
 

@@ -1,11 +1,10 @@
 // In a challenge, a reader plays the network, move by move, usually against nodes with a flaw, such
 // as a missing rule. These tests check that each challenge's stored solution wins without a
-// needless move, and only because of that flaw.
+// needless move. challenge-endings.test.ts shows that it wins only because of that flaw.
 
 import test from 'tape';
 import { chapters } from '../../chapters/chapters.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
-import { findChallengeFlaw } from '../../lib/chapter/challenge.ts';
 import { games } from './challenges-search.ts';
 import { longTest } from '../tiers.ts';
 
@@ -24,18 +23,6 @@ longTest('the solution of each challenge wins with its last move, and needs ever
     t.deepEqual(madeMoves, solution, `${name}: every move is possible`);
     t.ok(wonAt, `${name}: it wins`);
     t.deepEqual(needlessMoves, [], `${name}: no move can be left out`);
-  }
-  t.end();
-});
-
-longTest('the solution of a challenge with a flaw does not win against the real rules', (t) => {
-  const gamesWithFlaw = games.filter(({ challenge }) => findChallengeFlaw(challenge));
-  const useRealRules = true;
-
-  for (const { chapter, challenge } of gamesWithFlaw) {
-    const { wonAt } = playAttempt(chapter, challenge, challenge.solution, useRealRules);
-
-    t.equal(wonAt, undefined, challenge.name);
   }
   t.end();
 });

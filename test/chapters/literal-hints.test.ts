@@ -3,9 +3,9 @@
 // its hints say must win.
 
 import test from 'tape';
-import { chapters } from '../../chapters/chapters.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
 import { listChallengeHints } from '../../lib/chapter/game/hints.ts';
+import { gameNamed } from './challenges-search.ts';
 
 const roundTripWithC = 'deliver AppendEntries A C, deliver AppendEntriesReply C A';
 
@@ -37,17 +37,9 @@ const literalReadings = {
     'ask A x=4, deliver AppendEntriesReply B A, heartbeat A, talk A C, timeout C, talk B C',
 };
 
-function findChallenge(name) {
-  for (const chapter of chapters) {
-    const challenge = chapter.challenges?.find((each) => each.name === name);
-    if (challenge) return { chapter, challenge };
-  }
-  throw new Error(`there is no challenge ${name}`);
-}
-
 test('the moves that the hints spell out win, and each of them is possible', (t) => {
   for (const [name, reading] of Object.entries(literalReadings)) {
-    const { chapter, challenge } = findChallenge(name);
+    const { chapter, challenge } = gameNamed(name);
 
     const { wonAt, moves } = playAttempt(chapter, challenge, reading.split(', '));
 
@@ -59,7 +51,7 @@ test('the moves that the hints spell out win, and each of them is possible', (t)
 });
 
 test('a hint that names several steps stays until the player has taken the last one', (t) => {
-  const { chapter, challenge } = findChallenge('counted-twice');
+  const { chapter, challenge } = gameNamed('counted-twice');
   // The hint begins with "Let C win with D and E", which is all that these moves do.
   const movesSoFar = ['timeout C', 'talk C D E'];
 

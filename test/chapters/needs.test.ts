@@ -12,6 +12,12 @@ import { longTest } from '../tiers.ts';
 
 const readExercise = (chapter) => readPackageFile(exerciseFile(chapter));
 
+const entriesByChapter = new Map();
+
+/** Listing the entries compiles the chapter, so it is done once. */
+const listEntries = (chapter) =>
+  entriesByChapter.getOrInsertComputed(chapter, listExerciseApiEntries);
+
 const typesThatStudentsKnow = [
   'NodeId',
   'Entry',
@@ -57,7 +63,7 @@ longTest(
       const namesInScope = listNamesInScope(exercise);
 
       const faults = [];
-      for (const entry of listExerciseApiEntries(chapter)) {
+      for (const entry of listEntries(chapter)) {
         const { signature, says } = entry;
         if (!hasOnlyKnownTypes(signature)) faults.push(`${signature} has an internal type`);
         if (!says.endsWith('.')) faults.push(`${signature} has no full sentence`);
@@ -71,8 +77,7 @@ longTest(
   },
 );
 
-const listSignatures = (chapter) =>
-  listExerciseApiEntries(chapter).map(({ signature }) => signature);
+const listSignatures = (chapter) => listEntries(chapter).map(({ signature }) => signature);
 
 longTest("chapter 3's list has the fields of the state and of the messages, each once", (t) => {
   const signatures = listSignatures(chapterNamed('03-voting'));

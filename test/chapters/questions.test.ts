@@ -28,6 +28,15 @@ const runs = chapters.flatMap((chapter) =>
 );
 const allQuestions = runs.flatMap(({ asked }) => asked);
 
+test('every question has at least two choices, and no choice twice', (t) => {
+  const badQuestions = allQuestions.filter(
+    ({ choices }) => choices.length < 2 || new Set(choices).size < choices.length,
+  );
+
+  t.deepEqual(badQuestions, []);
+  t.end();
+});
+
 /**
  * How often a habit picks the right choice, from 0 to 1. A habit gets the choices as they are
  * shown. Questions for which it returns undefined don't count.

@@ -62,23 +62,6 @@ test("every note and answer in a scenario's script comes true in its run", (t) =
   t.end();
 });
 
-test('every question of a shown run has at least two choices, and no choice twice', (t) => {
-  for (const { chapter, scenario } of chapters.flatMap(shownRuns)) {
-    // A trace doesn't store the choices, so this plays the script again.
-    const run = new Run(resolveChapterNode(chapter, scenario), scenario);
-    const badQuestions = [];
-    run.listen(({ question, choices = [] }) => {
-      const hasDuplicate = new Set(choices).size < choices.length;
-      if (question && (choices.length < 2 || hasDuplicate)) badQuestions.push(question.asks);
-    });
-
-    scenario.script(run);
-
-    t.deepEqual(badQuestions, [], `${chapter.name}/${scenario.name}`);
-  }
-  t.end();
-});
-
 // A turning point is a step at which a sentence says why that moment matters.
 test('turning points are in order, one is the main one, and the first comes before any question', (t) => {
   for (const { chapter, scenario, trace } of chapters.flatMap(shownRuns)) {

@@ -1,18 +1,15 @@
 // The attacks of chapter 1. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/01-roles/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
-import { screenAfter } from './screens.ts';
+import { screenAt } from './screens.ts';
 import { student } from './students/01-roles.ts';
 
 /** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // A node whose election timer runs out stays a follower.
   [
@@ -47,7 +44,7 @@ checkAttacks(chapter, student, [
 test('no screen of `watch` speaks of terms or guarantees, which this chapter does not have', async (t) => {
   for (const attackIndex of chapter.attacks.keys()) {
     // The student has survived the earlier attacks, and loses this one.
-    const { screen } = await screenAfter(chapter, student, attackIndex, { hasOthersRight: true });
+    const { screen } = await screenAt(chapter, { attack: attackIndex + 1, hasOthersRight: true });
 
     // The drawing of the lost run has a title such as "after step 2 (! split brain)".
     t.match(screen, /after step \d/);

@@ -1,5 +1,5 @@
 // The attacks of chapter 2. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/02-terms/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
@@ -8,9 +8,6 @@ import { student } from './students/02-terms.ts';
 /** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // In `message.term > me.currentTerm`, the node's own term counts as newer.
   [slip('adopt-newer-term', '>', '>='), "a reply from the leader's own term", /Your A steps down/],

@@ -1,13 +1,11 @@
 // The attacks of chapter 3. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/03-voting/teaching/chapter.ts';
 import { checkAttacks, lossesIn, storyOf } from './check-attacks.ts';
 import { student, wrongForSeven } from './students/03-voting.ts';
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, and what the story must say.
 checkAttacks(chapter, student, [
   // A vote counts only if it is from a newer term.
   [
@@ -44,7 +42,7 @@ test('a cluster of seven exposes a majority that is right for four nodes, but wr
 
   for (const { formulas, kind, story } of cases) {
     for (const formula of formulas) {
-      const losses = await lossesIn(chapter, { ...solvedRules, 'become-leader': [formula] });
+      const losses = await lossesIn(chapter, solvedRules, { 'become-leader': [formula] });
 
       // `wholeLoss` is how the student's whole node loses, as opposed to this rule among ours.
       t.deepEqual(

@@ -1,5 +1,5 @@
 // The attacks of chapter 4. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/04-replication/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
@@ -9,9 +9,6 @@ import { student } from './students/04-replication.ts';
 const storeEntries = 'me.log = me.log.upTo(append.prevLogIndex).append(append.entries)';
 const learnCommitIndex = 'me.commitIndex = Math.min(append.leaderCommit, lastIndexOf(append))';
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // A follower never rejects an AppendEntries.
   [

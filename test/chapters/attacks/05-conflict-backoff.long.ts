@@ -1,5 +1,5 @@
 // The attacks of chapter 5. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/05-conflict-backoff/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
@@ -20,9 +20,6 @@ const jumpTo = (index: string) => ({
   ],
 });
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // A follower commits the entries that it keeps.
   [

@@ -1,5 +1,5 @@
 // The attacks of chapter 6. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/06-partitions/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
@@ -17,9 +17,6 @@ const stepDownIf = (condition, action = "me.role = 'follower'; stopLeading(me)")
   'step-down': [condition, action],
 });
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, and what the story must say.
-// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
   // A leader commits an entry of an earlier term by counting its copies, as in Figure 8.
   [

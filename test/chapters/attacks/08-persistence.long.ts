@@ -1,14 +1,10 @@
 // The attacks of chapter 8. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/08-persistence/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
 import { student } from './students/08-persistence.ts';
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
-// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
   // A vote is not written to disk.
   [

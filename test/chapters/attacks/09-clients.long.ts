@@ -1,5 +1,5 @@
 // The attacks of chapter 9. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/09-clients/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
@@ -11,9 +11,6 @@ const slip = slipsOf(student);
 const solvedRules = student(() => true);
 const [, correctReadAction] = solvedRules['read-by-index'];
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // A node executes a command, but does not keep the new state.
   [

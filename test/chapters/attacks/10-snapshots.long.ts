@@ -1,5 +1,5 @@
 // The attacks of chapter 10. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/10-snapshots/teaching/chapter.ts';
@@ -14,9 +14,6 @@ import { student, thresholds } from './students/10-snapshots.ts';
 /** `slip(rule, right, wrong)` is the student's correct code for a rule, with one replacement. */
 const slip = slipsOf(student);
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, what the story must say, and optionally,
-// what the first hint must say.
 checkAttacks(chapter, student, [
   // The snapshot's lastIncludedIndex is the end of the log, not the last applied entry.
   [
@@ -145,7 +142,7 @@ const compactionAttack = 'an entry that is not applied yet';
  * `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`.
  */
 const lossesIfCompactingWhen = (condition: string) =>
-  lossesIn(chapter, { ...solvedRules, ...slip('compact-log', /.*>= compactAfter/, condition) });
+  lossesIn(chapter, solvedRules, slip('compact-log', /.*>= compactAfter/, condition));
 
 test('a rule that ignores the threshold for snapshots loses, but is only slower', async (t) => {
   for (const condition of thresholds.ignored) {
@@ -186,11 +183,11 @@ test('a node passes the test of catching up if it compacts late, but not if it n
 
 test('no correct variant of our node loses the attack on compact-log', async (t) => {
   const correctVariants = snapshots.filter((variant) => variant.chapter === chapter.name);
+  const onCompaction = chapter.attacks.filter(({ name }) => name === compactionAttack);
 
   for (const { name, node } of correctVariants) {
-    const outcomes = judgeAttacks(chapter, node);
+    const [outcome] = judgeAttacks({ ...chapter, attacks: onCompaction }, node);
 
-    const outcome = outcomes.find(({ attack }) => attack.name === compactionAttack);
     t.notEqual(outcome?.status, 'lost', name);
   }
 });
@@ -199,8 +196,7 @@ test('a rule that compacts too early and writes no snapshot is told of the missi
   const afterEveryEntry = 'me.lastApplied > me.log.lastIncludedIndex';
   const [, writeOnlyLog] = slip('compact-log', 'snapshot: me.snapshot,', '')['compact-log'];
 
-  const losses = await lossesIn(chapter, {
-    ...solvedRules,
+  const losses = await lossesIn(chapter, solvedRules, {
     'compact-log': [afterEveryEntry, writeOnlyLog],
   });
 

@@ -1,5 +1,5 @@
 // The attacks of chapter 11. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import test from 'tape';
 import { chapter } from '../../../chapters/11-membership/teaching/chapter.ts';
@@ -8,8 +8,6 @@ import { judgeAttacks } from '../../../lib/grader/judge/attacks.ts';
 import { checkAttacks, lossesIn, storyOf } from './check-attacks.ts';
 import { hesitations, idleness, student } from './students/11-membership.ts';
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, and what the story must say.
 checkAttacks(chapter, student, [
   // A change may begin only once an entry after the latest configuration is committed.
   [
@@ -108,7 +106,7 @@ const solvedRules = student(() => true);
 /** The attacks that a correct exercise loses once this rule has one more condition. */
 function lossesWithExtraCondition(rule: string, condition: string) {
   const stricterCode = solvedRules[rule].map((code) => `${code} && (${condition})`);
-  return lossesIn(chapter, { ...solvedRules, [rule]: stricterCode });
+  return lossesIn(chapter, solvedRules, { [rule]: stricterCode });
 }
 
 test('a rule that waits until clients stop writing loses its attack, in each phase of a removal', async (t) => {

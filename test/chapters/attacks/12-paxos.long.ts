@@ -1,12 +1,10 @@
 // The attacks of chapter 12. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/12-paxos/teaching/chapter.ts';
 import { checkAttacks } from './check-attacks.ts';
 import { student } from './students/12-paxos.ts';
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, and what the story must say.
 checkAttacks(chapter, student, [
   // A candidate counts no promise for its own term.
   [

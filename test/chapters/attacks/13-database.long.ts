@@ -1,5 +1,5 @@
 // The attacks of chapter 13. `checkAttacks` adds the tests that all chapters share, and tries each
-// mistake in the table below.
+// mistake in the table below. Its type `Mistake` explains the columns.
 
 import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { checkAttacks, slipsOf } from './check-attacks.ts';
@@ -15,9 +15,6 @@ function slipInAction(rule: string, right: string, wrong: string) {
   return { [rule]: [{ body: body.replace(right, wrong) }] };
 }
 
-// Each row is one mistake in an otherwise correct exercise. Its columns are the code for each todo
-// of a rule, the first attack that the exercise must lose, and what the story must say.
-// A `{ body }` replaces the whole function around the todo.
 checkAttacks(chapter, student, [
   // The exercise's code is left as it is, so a leader sends a message for every write.
   [{ 'append-command': [''] }, 'a burst of writes', /sends B 4 messages/],

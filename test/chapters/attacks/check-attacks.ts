@@ -4,9 +4,9 @@
 
 import test from 'tape';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
-import { listGaps } from '../../../lib/exercise/gaps.ts';
 import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts';
 import { byRule } from '../../../lib/rules/by-rule.ts';
+import { getSubmittedRules } from '../../../lib/student-code/json-node.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { variants } from '../../bugs/variants/variants.ts';
 import type { Student } from './student.ts';
@@ -15,7 +15,11 @@ import { writeExercise } from './student.ts';
 /** By rule, the code for each of its todos. */
 type RuleCode = ReturnType<Student>;
 
-/** Some rules' code, the first attack that it loses, and what the story and the first hint say. */
+/**
+ * One mistake in an otherwise correct exercise: the code for each todo of a rule, the first attack
+ * that the exercise must lose, what the story must say, and perhaps what the first hint must say.
+ * As code, a `{ body }` replaces the whole function around the todo.
+ */
 type Mistake = [code: RuleCode, attack: string, story: RegExp, hint?: RegExp];
 
 /**
@@ -29,9 +33,11 @@ export function slipsOf(student: Student) {
   };
 }
 
-/** Plays every attack against a node, and each lost one on to the harm that follows. */
-const playAttacks = (chapter, node, rules = byRule(node)) =>
-  chapter.attacks.map((attack) => playOnToHarm(judgeAttack(chapter, attack, node, rules)));
+/** Plays attacks against a node, and each lost one on to the harm that follows. */
+const playAttacks = (chapter, node, attacks = chapter.attacks) =>
+  attacks.map((attack) =>
+    playOnToHarm(judgeAttack(chapter, attack, node, getSubmittedRules(node))),
+  );
 
 /** What the network did, what the node did, and the harm. It is empty if nothing was lost. */
 export function storyOf({ attack, status, loss }) {
@@ -46,21 +52,18 @@ export function storyOf({ attack, status, loss }) {
 /** Four rows of a screen. */
 const maxCharactersOfStory = 290;
 
-/** The attacks that an exercise with this code does not survive. */
-export async function lossesIn(chapter: Chapter, code: RuleCode) {
-  const node = await loadExercise(chapter, writeExercise(chapter, code));
-  return playAttacks(chapter, node, node.byRule()).filter(({ status }) => status !== 'survived');
+/**
+ * The attacks that an exercise with this code does not survive. With `changes`, those replace some
+ * of its rules, and only the attacks on them are played, because an attack isolates its rule.
+ */
+export async function lossesIn(chapter: Chapter, code: RuleCode, changes?: RuleCode) {
+  const node = await loadExercise(chapter, writeExercise(chapter, { ...code, ...changes }));
+  const attacks = chapter.attacks.filter(({ rule }) => !changes || rule in changes);
+  return playAttacks(chapter, node, attacks).filter(({ status }) => status !== 'survived');
 }
 
 export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mistake[]): void {
   const { name, attacks } = chapter;
-
-  test(`the attacks of ${name} target exactly the rules that its exercise asks for`, async (t) => {
-    const attackedRules = new Set(attacks.map(({ rule }) => rule));
-    const assignedRules = new Set(listGaps(chapter).map(({ rule }) => rule.name));
-
-    t.deepEqual(attackedRules, assignedRules);
-  });
 
   test(`a rule of ${name} that never fires loses each of its attacks`, async (t) => {
     const never = { name: 'never', holds: () => false };
@@ -129,7 +132,7 @@ export function checkAttacks(chapter: Chapter, student: Student, mistakes: Mista
     const solvedRules = student(() => true);
 
     for (const [code, attack, story, hint] of mistakes) {
-      const [firstLoss] = await lossesIn(chapter, { ...solvedRules, ...code });
+      const [firstLoss] = await lossesIn(chapter, solvedRules, code);
 
       t.equal(firstLoss?.attack.name, attack, JSON.stringify(code));
       if (firstLoss) t.match(storyOf(firstLoss), story);

@@ -11,7 +11,7 @@ import { readPackageFile } from '../../../lib/files/root.ts';
 import { graded } from '../../../tools/zoo.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { writeExercise } from './student.ts';
-import { sampleUnlessNightly } from '../../tiers.ts';
+import { isNightly } from '../../tiers.ts';
 
 /** Returns the text of a chapter's exercise, with the same code in place of every todo. */
 function replaceTodos(chapter, replacement) {
@@ -21,11 +21,17 @@ function replaceTodos(chapter, replacement) {
   return writeExercise(chapter, codeByRule);
 }
 
+/**
+ * Further runs can only cost points. So CI plays just the first runs of the goals without which a
+ * node earns nothing, and the nightly tier plays all.
+ */
 async function gradeText(chapter, text) {
-  return graded({ chapter: chapter.name, node: await loadExercise(chapter, text) });
+  const node = await loadExercise(chapter, text);
+  const mainRuns = chapter.rubric.idea.flatMap(({ name }) => [`${name} 0`, `${name} 1`]);
+  return graded({ chapter: chapter.name, node }, 1, isNightly ? undefined : mainRuns);
 }
 
-for (const chapter of sampleUnlessNightly(gradedChapters, 2)) {
+for (const chapter of gradedChapters) {
   test(`the untouched exercise of ${chapter.name} earns no points`, async (t) => {
     const { points } = await gradeText(chapter, readPackageFile(exerciseFile(chapter)));
 

@@ -6,9 +6,8 @@
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { stripStyles } from '../../../lib/terminal/text.ts';
-import { screenAfter } from './screens.ts';
+import { screenAt } from './screens.ts';
 import type { Student } from './student.ts';
-import { studentOf } from './student-of.ts';
 
 const chapters = gradedChapters.slice(0, 7);
 
@@ -18,13 +17,9 @@ const chapters = gradedChapters.slice(0, 7);
  * "A LEADER 1 [ 1:x=1] 1:x=2", the entries are term:command, and A knows that x=1 is committed.
  */
 async function loseAttack(place: string, code: ReturnType<Student> = {}) {
-  const [chapterNumber, attackNumber] = place.split('.').map(Number);
+  const [chapterNumber, attack] = place.split('.').map(Number);
   const chapter = chapters[chapterNumber - 1];
-  const student = await studentOf(chapter);
-  const studentWithCode = (knows) => ({ ...student(knows), ...code });
-
-  const repairs = attackNumber - 1;
-  const { answer } = await screenAfter(chapter, studentWithCode, repairs, { hasOthersRight: true });
+  const { answer } = await screenAt(chapter, { attack, code, hasOthersRight: true });
 
   const rows = answer.draw(80).map((row) =>
     stripStyles(row)

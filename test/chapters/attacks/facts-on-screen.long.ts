@@ -1,9 +1,13 @@
 // When a student's rule loses an attack, `watch` shows a story, a drawing of the nodes, and the
 // student's code. These tests check that the screen has the values and lines that the story is
-// about, in chapters 6 to 13. The mistakes are those of the simulated students in students/, unless
+// about, in chapters 3 to 13. The mistakes are those of the simulated students in students/, unless
 // a test gives its own.
 
 import test from 'tape';
+import { buildSolvedAnswer } from '../../../apps/cli/watch/solved.ts';
+import { chapter as voting } from '../../../chapters/03-voting/teaching/chapter.ts';
+import { chapter as replication } from '../../../chapters/04-replication/teaching/chapter.ts';
+import { chapter as backoff } from '../../../chapters/05-conflict-backoff/teaching/chapter.ts';
 import { chapter as partitions } from '../../../chapters/06-partitions/teaching/chapter.ts';
 import { chapter as preVote } from '../../../chapters/07-prevote/teaching/chapter.ts';
 import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
@@ -11,26 +15,108 @@ import { chapter as clients } from '../../../chapters/09-clients/teaching/chapte
 import { chapter as database } from '../../../chapters/13-database/teaching/chapter.ts';
 import { entriesStayOnDisk } from '../../../lib/checks/properties/persistence.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { screenAfter } from './screens.ts';
+import { screenAt } from './screens.ts';
 import { studentOf } from './student-of.ts';
 
-/**
- * Draws the screen of a student who has repaired the attacks before this one, counting from 1.
- * `hint` is the number of the open hint. `code` replaces what the student writes for some rules:
- * it has a piece of code for each todo of the rule.
- */
-async function drawLostAttack(chapter, { attack, hint = 0, code = {} }) {
-  const student = await studentOf(chapter);
-  const studentWithCode = (knows) => ({ ...student(knows), ...code });
-  const { screen } = await screenAfter(chapter, studentWithCode, attack - 1, { hint });
-  return screen;
-}
+const drawLostAttack = async (chapter, options) => (await screenAt(chapter, options)).screen;
+
+const drawAsOneLine = async (chapter, options) =>
+  (await drawLostAttack(chapter, options)).replace(/\s+/g, ' ');
 
 /** The code for each todo of a rule, from a student who has made every repair. */
 async function loadCorrectCode(chapter, rule) {
   const student = await studentOf(chapter);
   return student(() => true)[rule];
 }
+
+const firstConflict = 'me.log.firstConflict(append.prevLogIndex + 1, append.entries)';
+
+/** Off by one: it cuts the log after the first conflicting entry, instead of before it. */
+const keepsConflict = {
+  'truncate-conflict': [
+    `${firstConflict} !== undefined`,
+    `const kept = ${firstConflict};\n    me.log = me.log.upTo(kept)`,
+  ],
+};
+
+test('the faulty code stays on the screen with every hint', async (t) => {
+  for (const hint of [1, 2, 3]) {
+    const truncation = await drawAsOneLine(backoff, { attack: 1, code: keepsConflict, hint });
+    const rejection = await drawAsOneLine(backoff, { attack: 2, hint });
+
+    // "51 │ me.log = me.log.upTo(kept); … Hint 1 of 3 for truncate-conflict."
+    t.match(truncation, /upTo\(kept\).*Hint/);
+    // "61 │ ? append.prevLogIndex … 63 │ return { conflictTerm, … Hint 1 of 3"
+    t.match(rejection, /│ \? append\.prevLogIndex.*│ return .*Hint/);
+  }
+});
+
+test("if a rule fails even in the ordinary case, the title says so instead of the attack's name", async (t) => {
+  const needsEveryVote = { 'become-leader': ['me.peers.length + 1'] };
+
+  const truncation = await drawAsOneLine(backoff, { attack: 1, code: keepsConflict });
+  const election = await drawAsOneLine(voting, { attack: 6, code: needsEveryVote });
+
+  // "… fails at its basic job (A and C run our rules) … The logs first differ at index 2"
+  t.match(truncation, /Attack 1: truncate-conflict fails at its basic job.*differ at index 2/);
+  t.match(
+    election,
+    /Attack 6: become-leader fails at its basic job \(B and D run our rules\) Three of the four/,
+  );
+});
+
+test('if a leader backs off too slowly, the drawing has the nextIndex of the story', async (t) => {
+  const screen = await drawAsOneLine(backoff, { attack: 2 });
+
+  // The story has "so A tries index 9 next", and B's row in the drawing ends in "A’s nextIndex 9".
+  t.match(screen, /index 9 next.*fails until you fix it.*A’s nextIndex 9/);
+});
+
+test('if two logs diverge within a term, the story says so before the rejection', async (t) => {
+  const screen = await drawAsOneLine(backoff, { attack: 5 });
+
+  // "A has entries of that term, too, but only 4. B rejects a heartbeat"
+  t.match(screen, /A has entries of that term, too.*B rejects/);
+});
+
+test("if a leader miscounts the copies of an entry, the drawing has the leader's matchIndex", async (t) => {
+  // Attack 5 is on the rule count-acknowledgment, and attack 7 on advance-commit-index.
+  for (const attack of [5, 7]) {
+    const screen = await drawAsOneLine(replication, { attack });
+
+    // "B follower 1 1:x=1 1:x=2 A’s matchIndex 1"
+    t.match(screen, /A’s matchIndex \d/);
+  }
+});
+
+test('the legend of a drawing explains "!" and the brackets around entries', async (t) => {
+  const withContradiction = await drawAsOneLine(replication, { attack: 1 });
+  const withMarkedNode = await drawAsOneLine(clients, { attack: 7 });
+  const withCommittedEntries = await drawAsOneLine(replication, { attack: 8 });
+
+  t.match(withContradiction, /!contradiction/);
+  t.match(withMarkedNode, /LEADER !/);
+  t.match(withMarkedNode, /! breaks a guarantee/);
+  // "Attack 8: a leaderCommit beyond the end of the log … #4 #5 [known committed]"
+  t.match(withCommittedEntries, /beyond the end of the log.*\[known committed\]/);
+});
+
+test('the screen of a solved chapter lists each survived attack in its own row', (t) => {
+  const attacks = replication.attacks.map(({ name, rule }) => ({ name, rule, status: 'survived' }));
+  const report = { tests: [], submission: 'chapters/04-replication/exercise.ts' };
+
+  const { problem } = buildSolvedAnswer({
+    chapter: replication,
+    next: backoff,
+    isBugHunt: false,
+    attacks,
+    report,
+  });
+
+  const bulletRows = problem.facts.filter((fact) => fact.startsWith('•'));
+  t.equal(bulletRows.length, attacks.length);
+  t.end();
+});
 
 test('if a committed entry is overwritten, the drawing has both it and its replacement', async (t) => {
   const screen = await drawLostAttack(partitions, { attack: 1 });
@@ -65,13 +151,6 @@ test('counting an old reply loses its attack, even if reads wait for the next he
 
     t.match(screen, /Attack 5: a reply to a round of an earlier term/);
   }
-});
-
-test('if the drawing marks a node with "!", its legend explains the mark', async (t) => {
-  const screen = await drawLostAttack(clients, { attack: 7 });
-
-  t.match(screen, /LEADER !/);
-  t.match(screen, /! breaks a guarantee/);
 });
 
 test('a pre-candidate is drawn with its pre-votes', async (t) => {
@@ -144,10 +223,9 @@ test("if one client's write erases another's session, the screen shows that writ
   const [action] = await loadCorrectCode(clients, 'apply-committed');
   const code = { 'apply-committed': [action.replace('...me.sessions,', '')] };
 
-  const screen = await drawLostAttack(clients, { attack: 1, code });
+  const screen = await drawAsOneLine(clients, { attack: 1, code });
 
   // "Ben's x+=c is executed, and then she sends x+=b again. Your A has overwritten her session …
   // it sets … sessions to {Ben {sequence 1, result abc}}"
-  const unwrapped = screen.replace(/\s+/g, ' ');
-  t.match(unwrapped, /Ben's x\+=c is executed.*overwritten her session.*sessions to \{Ben/);
+  t.match(screen, /Ben's x\+=c is executed.*overwritten her session.*sessions to \{Ben/);
 });

@@ -1,10 +1,9 @@
 // For every attack, a simulated student (see students/) loses it, and all that `watch` must then
-// show has to fit a terminal of 80 by 24. With SHOW_STORIES=1, the tests print each screen.
+// show has to fit a terminal of 80 by 24.
 
 import test from 'tape';
 import { gradedChapters } from '../../../chapters/chapters.ts';
-import { screenAfter } from './screens.ts';
-import { studentOf } from './student-of.ts';
+import { screenAt } from './screens.ts';
 
 const withoutWhitespace = (text: string) => text.replace(/\s/g, '');
 
@@ -19,12 +18,11 @@ const headingWithoutCode = /^exercise\.ts:\d+ in .*\n(?!.* │ )/m;
 
 for (const chapter of gradedChapters.filter(({ attacks }) => attacks)) {
   test(`each attack of ${chapter.name} has its story, drawing, code, and values on one screen`, async (t) => {
-    const student = await studentOf(chapter);
     for (const [index, { name, rule, nodes }] of chapter.attacks.entries()) {
-      const { answer, screen } = await screenAfter(chapter, student, index, {
+      const { answer, screen } = await screenAt(chapter, {
+        attack: index + 1,
         hasOthersRight: true,
       });
-      if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
       // The screen may wrap a text anywhere.
       const isShown = (text: string) => withoutWhitespace(screen).includes(withoutWhitespace(text));
 

@@ -1,5 +1,5 @@
 // Draws the screen of `watch` for a simulated student who is partway through a chapter's attacks. A
-// repair fixes the mistake that one attack exposes.
+// repair fixes the mistake that one attack exposes. SHOW_STORIES=1 prints each screen.
 
 import type { WatchAnswer } from '../../../apps/cli/watch/answer.ts';
 import { buildEarlyAnswer } from '../../../apps/cli/watch/exercise.ts';
@@ -10,30 +10,31 @@ import { judgeAttack, playOnToHarm } from '../../../lib/grader/judge/attacks.ts'
 import { renderAttacks } from '../../../lib/grader/render/attacks.ts';
 import { stripStyles } from '../../../lib/terminal/text.ts';
 import { loadExercise } from '../../bugs/edited.ts';
-import type { Student } from './student.ts';
+import { studentOf } from './student-of.ts';
 import { writeExercise } from './student.ts';
 
 /**
- * Draws the screen of a student who has just repaired the first `repairs` attacks, and loses the
- * next one. Also returns the `answer` of `watch`, from which the screen is laid out.
+ * Draws the screen of a student who has just repaired the attacks before `attack`, counting from 1,
+ * and loses that one. Also returns the `answer` of `watch`, from which the screen is laid out.
  *
+ * `code` replaces what the student writes for some rules: it has a piece of code for each todo.
  * With `hasOthersRight`, all rules but the attacked one are fully repaired, so that no other bug
  * can mask the one at hand. `hint` is the number of the open hint, or 0 for none.
  */
-export async function screenAfter(
+export async function screenAt(
   chapter: Chapter,
-  student: Student,
-  repairs: number,
-  { hasOthersRight = false, hint = 0 } = {},
+  { attack: attackNumber, code = {}, hasOthersRight = false, hint = 0 },
 ) {
+  const repairs = attackNumber - 1;
   const allAttacks = chapter.attacks ?? [];
   const attackedRule = allAttacks[repairs]?.rule;
   const repaired = allAttacks
     .filter(({ rule }, index) => index < repairs || (hasOthersRight && rule !== attackedRule))
     .map(({ name }) => name);
 
-  const code = student((attack) => repaired.includes(attack));
-  const text = writeExercise(chapter, code);
+  const student = await studentOf(chapter);
+  const studentCode = student((attack) => repaired.includes(attack));
+  const text = writeExercise(chapter, { ...studentCode, ...code });
   const source = { file: 'exercise.ts', text };
   const node = await loadExercise(chapter, text);
   const rules = node?.byRule();
@@ -62,7 +63,9 @@ export async function screenAfter(
     isBugHunt: false,
     exercise: undefined,
   });
-  return { answer, screen: drawScreen(answer, hint) };
+  const screen = drawScreen(answer, hint);
+  if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
+  return { answer, screen };
 }
 
 /** Lays out an answer of `watch` as plain text, for a terminal of 80 by 24. */

@@ -16,22 +16,24 @@ import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { sameContent } from '../../../lib/node/canonical.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import figure2 from '../../plain/figure-2.ts';
+import { isNightly } from '../../tiers.ts';
 import { corruptingDisk, forgettingTimer, loaded, nodeAfter } from './partial.ts';
 
 for (const [index, { title }] of milestones.entries()) {
   test(`a node that is written up to "${title}" passes exactly the milestones up to there`, (t) => {
     const node = loaded(nodeAfter(index + 1));
     const seed = 1;
+    // CI tries only the node's own milestone and the next one.
+    const tried = isNightly ? milestones : milestones.slice(index, index + 2);
 
-    const resultsByMilestone = milestones.map((milestone) =>
-      buildTestResults(milestone, computeVerdict(milestone, node, seed)),
-    );
+    for (const milestone of tried) {
+      const verdict = computeVerdict(milestone, node, seed, { stopsAtFailure: !isNightly });
 
-    const expected = milestones.map((_, other) => other <= index);
-    const passed = resultsByMilestone.map((results) => results.every(isPassed));
-    const reached = milestones.map((milestone) => isReached(milestone, resultsByMilestone.flat()));
-    t.deepEqual(passed, expected, 'it passes all tests of these milestones');
-    t.deepEqual(reached, expected, 'it passes the safety test of these milestones');
+      const results = buildTestResults(milestone, verdict);
+      const isWritten = milestones.indexOf(milestone) <= index;
+      t.equal(results.every(isPassed), isWritten, `all tests of ${milestone.name}`);
+      t.equal(isReached(milestone, results), isWritten, `the safety test of ${milestone.name}`);
+    }
     t.end();
   });
 }

@@ -2,7 +2,6 @@
 // grader's explanation of the worst failure, must speak of the student's own lines and fields, and
 // of no idea that comes later. Most tests put a bug into a correct capstone in Python.
 
-import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { plainRules } from '../../../chapters/capstone/teaching/plain-rules.ts';
@@ -11,11 +10,13 @@ import { judgeJob } from '../../../apps/grader/jobs/judge-job.ts';
 import { termIsWrittenFirst } from '../../../lib/checks/properties/persistence.ts';
 import { harmRunNameOf } from '../../../lib/checks/stakes.ts';
 import { hasHarmRun } from '../../../lib/grader/describe/harm-runs.ts';
+import { ProcessNode } from '../../../lib/grader/child-process/process-node.ts';
 import { readPackageFile } from '../../../lib/files/root.ts';
 import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
+import { needsPython3 } from '../../capabilities.ts';
+import { gradeByRuns, runsNamed } from '../../lib/trials/some-runs.ts';
 
-const skip = spawnSync('python3', ['--version']).status !== 0;
 const correctFile = 'test/cases/capstone/correct.py';
 const correctLines = readPackageFile(correctFile).split('\n');
 
@@ -23,15 +24,32 @@ const correctLines = readPackageFile(correctFile).split('\n');
 const lineOf = (text: string) => 1 + correctLines.findIndex((line) => line.includes(text));
 
 /**
- * Grades correct.py against a milestone, after edits that each replace a text, for which `$&`
- * stands. Returns the fields of the main failure, together with all results and all of their notes.
+ * Grades correct.py by these runs of a milestone, after edits that each replace a text, for which
+ * `$&` stands. Returns the fields of the main failure, with all results and all of their notes.
  */
-async function gradeWithEdits(milestone: string, ...edits: Edit[]) {
-  const submitted = pythonWith(correctFile, edits);
-  const { results } = await judgeJob({ kind: 'runs', chapter: milestone, seed: 1, submitted });
-  const mainFailure = results.find(({ isMain }) => isMain) ?? results[0];
-  const notes = results.flatMap((each) => each.notes ?? []).join('\n');
-  return { ...mainFailure, notes, results };
+function gradeWithEdits(milestone: string, runs: string[], ...edits: Edit[]) {
+  const node = new ProcessNode(pythonWith(correctFile, edits));
+  try {
+    const { results } = gradeByRuns(milestone, node, runsNamed(...runs)).explained({
+      traced: node,
+    });
+    const notes = results.flatMap((each) => each.notes ?? []).join('\n');
+    return { ...results.find(({ isMain }) => isMain), notes, results };
+  } finally {
+    node.stop();
+  }
+}
+
+/** Grades correct.py as a worker thread does, after an edit that fails all of its tests at once. */
+async function gradeBrokenProgram(edit: Edit) {
+  const submitted = pythonWith(correctFile, [edit]);
+  const { results } = await judgeJob({
+    kind: 'runs',
+    chapter: 'capstone-elect',
+    seed: 1,
+    submitted,
+  });
+  return results.find(({ isMain }) => isMain) ?? results[0];
 }
 
 /** Removes the indented or marked rows that list a run's steps, and leaves the grader's prose. */
@@ -39,11 +57,12 @@ const withoutSteps = (details: string) => details.replace(/^[▶ ] .*/gm, '');
 
 test(
   'a follower that replies before it writes its log is told of that order',
-  { skip },
+  needsPython3,
   async (t) => {
     // on_append_entries saves new entries at once. These edits put that off until after the reply.
-    const { finding, verdict, details } = await gradeWithEdits(
+    const { finding, verdict, details } = gradeWithEdits(
       'capstone-restart',
+      ['power-failure 0'],
       ['        for offset, entry in', '        self._late = None\n$&'],
       ['self.save_log_from(index)', 'self._late = index'],
       ['        reply(True)\n', '$&        if self._late: self.save_log_from(self._late)\n'],
@@ -65,10 +84,11 @@ test(
   },
 );
 
-test('a candidate that writes only its term is told about its vote', { skip }, async (t) => {
+test('a candidate that writes only its term is told about its vote', needsPython3, async (t) => {
   // The edits move the candidate's write up, to before it votes for itself.
-  const { finding, verdict, notes } = await gradeWithEdits(
+  const { finding, verdict, notes } = gradeWithEdits(
     'capstone-restart',
+    ['power-failure 0'],
     ['self.currentTerm += 1\n', '$&        self.save_term_and_vote()\n'],
     [
       'self.save_term_and_vote()\n        self.reset_timer("election")\n        last',
@@ -84,12 +104,13 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
 
 test(
   'a bug that fails two tests costs points in one, with a note that says so',
-  { skip },
+  needsPython3,
   async (t) => {
     // A follower resets its timer at any AppendEntries from its leader. After these edits, it does
     // so only if it accepts the request. That departs from the paper, and also misses a goal.
-    const { notes, results } = await gradeWithEdits(
+    const { notes, results } = gradeWithEdits(
       'capstone-repair',
+      ['repairs-logs 0', 'recovery 1'],
       [
         'msg["from"]\n        self.reset_timer("election")\n        if prev',
         'msg["from"]\n        if prev',
@@ -109,26 +130,31 @@ test(
   },
 );
 
-test('a follower that restarts its timer at every newer term gets a note', { skip }, async (t) => {
-  // In step_down, this moves the reset of the election timer out of `if self.role == "leader"`.
-  const unindentNextLine: Edit = [
-    'self.stop_timer("heartbeat")\n    ',
-    'self.stop_timer("heartbeat")\n',
-  ];
+test(
+  'a follower that restarts its timer at every newer term gets a note',
+  needsPython3,
+  async (t) => {
+    // In step_down, this moves the reset of the election timer out of `if self.role == "leader"`.
+    const unindentNextLine: Edit = [
+      'self.stop_timer("heartbeat")\n    ',
+      'self.stop_timer("heartbeat")\n',
+    ];
 
-  const { notes } = await gradeWithEdits('capstone-replicate', unindentNextLine);
+    const { notes } = gradeWithEdits('capstone-replicate', ['two-digit-terms 0'], unindentNextLine);
 
-  t.match(notes, /does not reset its election timer, even if it adopts the candidate's term/);
-});
+    t.match(notes, /does not reset its election timer, even if it adopts the candidate's term/);
+  },
+);
 
 test(
   "a verdict ignores the node's writes to disk if its milestone needs none",
-  { skip },
+  needsPython3,
   async (t) => {
     // The voter compares logs by index first, instead of by term. It also saves its vote, which
     // only the last milestone asks for.
-    const { finding, verdict, details } = await gradeWithEdits(
+    const { finding, verdict, details } = gradeWithEdits(
       'capstone-replicate',
+      ['small-votes 16'],
       [
         '(self.term_at(self.last_index()), self.last_index())',
         '(self.last_index(), self.term_at(self.last_index()))',
@@ -145,11 +171,15 @@ test(
 
 test(
   'a wrong reply is explained with the values that decide, and no field of ours',
-  { skip },
+  needsPython3,
   async (t) => {
     const dropTermCheck: Edit = [' or self.term_at(prev) != msg["prevLogTerm"]', ''];
 
-    const { verdict, details } = await gradeWithEdits('capstone-repair', dropTermCheck);
+    const { verdict, details } = gradeWithEdits(
+      'capstone-repair',
+      ['small-repairs 7'],
+      dropTermCheck,
+    );
 
     // "the request from B has prevLogIndex 1, prevLogTerm 2, and 1 entry, but A accepts the
     // request, although its log has an entry of term 1 at index 1."
@@ -166,31 +196,35 @@ test(
 
 test(
   'an exception in Python is reported with its line, and that of the call',
-  { skip },
+  needsPython3,
   async (t) => {
     // Without this guard, on_append_entries makes term_at read beyond the end of the log.
     const guard = 'prev > self.last_index() or ';
 
-    const { file, line, details } = await gradeWithEdits('capstone-replicate', [guard, '']);
+    const { file, line, details } = gradeWithEdits(
+      'capstone-replicate',
+      ['recovery 1'],
+      [guard, ''],
+    );
 
     t.deepEqual([file, line], ['raft.py', lineOf('return self.log[index - 1]')]);
     t.ok(details.includes(`raft.py:${line}, called from line ${lineOf(guard)}.`), details);
   },
 );
 
-test('an exception in `init` is reported with its line, too', { skip }, async (t) => {
+test('an exception in `init` is reported with its line, too', needsPython3, async (t) => {
   const useUndefinedName: Edit = ['saved or {}', 'unknown'];
 
-  const { file, line } = await gradeWithEdits('capstone-elect', useUndefinedName);
+  const { file, line } = await gradeBrokenProgram(useUndefinedName);
 
   t.deepEqual([file, line], ['raft.py', lineOf('saved or {}')]);
 });
 
-test('a program that prints is told to use standard error', { skip }, async (t) => {
+test('a program that prints is told to use standard error', needsPython3, async (t) => {
   const becomeLeader = 'self.role = "leader"\n';
   const addPrint: Edit = [becomeLeader, `${becomeLeader}        print("won")\n`];
 
-  const { verdict } = await gradeWithEdits('capstone-elect', addPrint);
+  const { verdict } = await gradeBrokenProgram(addPrint);
 
   // "print debug output to standard error; expected one line, but the program printed 2: won"
   t.match(verdict, /print debug output to standard error.*: won$/);
