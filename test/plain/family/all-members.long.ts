@@ -1,7 +1,8 @@
 // The "family" is a Raft node whose design choices, all of them correct, are drawn from a seed.
 // Each seed is one "member". The grader must give each member full marks, or at least the points
 // for safety if its design is known to be slow. Members 0 to 299 have only Figure 2 of the paper,
-// and later ones have more features. FAMILY_SEEDS=7,300-349 chooses the members.
+// and later ones have more features. FAMILY_SEEDS=7,300-349 chooses the members. Otherwise, CI
+// takes eight, each of which plays a quarter of the runs.
 
 import test from 'tape';
 import { inThisPart, isNightly } from '../../tiers.ts';
@@ -18,6 +19,7 @@ function expandRange(range: string): number[] {
 }
 
 const ranges = process.env.FAMILY_SEEDS ?? (isNightly ? '0-399' : '0-5,300-301');
+const playsAllRuns = isNightly || process.env.FAMILY_SEEDS !== undefined;
 const seeds = ranges.split(',').flatMap(expandRange);
 
 for (const seed of inThisPart(seeds)) {
@@ -28,8 +30,10 @@ for (const seed of inThisPart(seeds)) {
   const earns = slownessOf(design) ? 'is slow, and keeps the points for safety' : 'gets full marks';
 
   test(`member ${seed} of the family ${earns} in ${assignment.name}`, (t) => {
+    const shard = playsAllRuns ? undefined : { number: 1 + (seed % 4), count: 4 };
+
     // For a slow design, this lists only a failure of safety.
-    const failures = failuresOf(design, seed, assignment);
+    const failures = failuresOf(design, seed, shard);
 
     t.deepEqual(failures, []);
     if (failures.length > 0) t.comment(JSON.stringify(design));

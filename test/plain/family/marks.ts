@@ -10,6 +10,8 @@ import { buildTestResults } from '../../../lib/grader/report/results.ts';
 import { safetyTest } from '../../../lib/grader/score/score.ts';
 import { isPassed } from '../../../lib/grader/report/report.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import type { Shard } from '../../../tools/test-files.ts';
+import { inShard } from '../../../tools/test-files.ts';
 import type { Design } from './design.ts';
 import { slownessOf } from './design.ts';
 import { nodeWith } from './node.ts';
@@ -20,16 +22,20 @@ export const assignmentFor = ({ features }: Design): Assignment =>
     ? chapter11
     : withFeatures(features.filter((name) => name !== 'transfers'));
 
-/** The tests that a member fails and must not, each with its verdict. A slow one has to pass only that of safety. */
-export const failuresOf = (
-  design: Design,
-  seed: number,
-  assignment = assignmentFor(design),
-): string[] =>
-  buildTestResults(assignment, computeVerdict(assignment, nodeWith(design), seed))
+/**
+ * The tests that a member fails and must not, each with its verdict. A slow one has to pass only
+ * that of safety. With a `shard`, such as the second of four, it plays only that share of the runs.
+ */
+export function failuresOf(design: Design, seed: number, shard?: Shard): string[] {
+  const assignment = assignmentFor(design);
+  const plans = shard && inShard(planRuns(assignment, seed), shard);
+  const verdict = computeVerdict(assignment, nodeWith(design), seed, { plans });
+
+  return buildTestResults(assignment, verdict)
     .filter((result) => !isPassed(result))
     .filter(({ id }) => !slownessOf(design) || id.endsWith(`/${safetyTest.name}`))
     .map(({ id, verdict, details }) => `${id}: ${verdict} ${details}`);
+}
 
 /** The first check of safety that a design fails in the runs that are the same for everybody, and where. */
 export function catchOf(

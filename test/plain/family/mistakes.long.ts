@@ -12,16 +12,12 @@ import { assignmentFor, catchOf, failuresOf } from './marks.ts';
 import type { MistakeName } from './mistakes.ts';
 import { mistakeNames, mistakes } from './mistakes.ts';
 
-/** The mistakes that CI plants in each host: those that random runs miss, and a harmless one. */
+/**
+ * CI plants one mistake that random runs miss, and a harmless one. test/lib/trials/safety/ plants
+ * the others that random runs miss, and plays only the scripts that are meant to catch them.
+ */
 const sampleForCi: Partial<Record<HostName, readonly MistakeName[]>> = {
   'as-in-the-paper': ['truncates-to-commit-index', 'commits-past-the-request'],
-  'three-numbered': ['counts-old-acknowledgments'],
-  'eight-by-term': [
-    'acknowledges-its-whole-log',
-    'commits-past-the-request',
-    'keeps-progress-when-reelected',
-  ],
-  'with-pre-votes': ['frees-its-vote-for-a-leader', 'commits-entries-of-old-terms'],
 };
 
 test('the rules that a mistake is said to damage exist in our own node', (t) => {
@@ -54,7 +50,7 @@ for (const name of inThisPart(hostNames)) {
       const seed = 1;
 
       t.equal(slownessOf(host), undefined, 'it has no excuse for missing a deadline');
-      t.deepEqual(failuresOf(host, seed, assignment), []);
+      t.deepEqual(failuresOf(host, seed), []);
       t.end();
     });
   }
