@@ -26,7 +26,7 @@ import { ResultsFolder } from '../../../../apps/grader/gradebook/results-folder.
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
-import { longTest } from '../../../tiers.ts';
+import { isNightly, longTest } from '../../../tiers.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';
 import { mockFs } from '../../../mock-fs.ts';
@@ -248,7 +248,7 @@ longTest(
   'after random changes and interruptions, continuing equals a fresh grading, and lists new grades',
   async (t) => {
     const outcomes = new Set();
-    for (let seed = 1; seed <= 8; seed++) {
+    for (let seed = 1; seed <= (isNightly ? 8 : 2); seed++) {
       const random = randomFrom(seed);
       const randomClass = new RandomClass(random);
       const out = createEmptyFolder();
@@ -371,7 +371,8 @@ const readGradedRows = (out) =>
 longTest(
   "the last download that has a student's work counts, whatever was graded before",
   async (t) => {
-    for (let seed = 0; seed < 12; seed++) {
+    const seedCount = namingSchemes.length * (isNightly ? 3 : 1);
+    for (let seed = 0; seed < seedCount; seed++) {
       const random = randomFrom(seed);
       const namingScheme = namingSchemes[seed % namingSchemes.length];
       const downloads = [];

@@ -2,23 +2,30 @@
 // witness, on the example in a new course, and on copies of those with a mistake.
 
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import test from 'tape';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { assertBlankEarnsNothing } from '../../../../apps/grader/self-check/self-check.ts';
 import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
-import { packageRoot } from '../../../../lib/files/root.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
+import { UsageError } from '../../../../lib/terminal/flags.ts';
+import { sampleUnlessNightly } from '../../../tiers.ts';
 import { runCliIn } from '../../cli/command.ts';
+import { gradeInProcess } from '../../cli/in-process.ts';
+import { playOnly } from '../few-runs.ts';
 import { createFolderWith } from '../handed-in.ts';
-import { witnessFiles } from '../witness.ts';
+import { messageOf } from '../message-of.ts';
+import { witnessFiles, witnessFolder as witness } from '../witness.ts';
 
-const witness = join(packageRoot, 'test/cases/own-chapter/21-witness');
 const course = createFolderWith({});
 runCliIn(course, ['init', '.', '--course']);
 const example = join(course, '20-commit-notice');
+
+// The chapters on which the two build.
+const baseOfExample = '06-partitions';
+const baseOfWitness = '07-prevote';
 
 /** Copies a chapter, in whose definition `overrides` replaces some fields. Returns the copy's path. */
 function copyChapter(original: string, overrides = '', editSolution = (text: string) => text) {
@@ -34,22 +41,31 @@ function copyChapter(original: string, overrides = '', editSolution = (text: str
   return join(folder, name);
 }
 
-function checkCopy(...edits) {
-  const copy = copyChapter(...edits);
-  const args = ['grade', '--solution', '--chapter', `./${basename(copy)}`, '--seed', '1'];
+function checkChapter(folder: string) {
+  const flags = ['--chapter', folder, '--seed', '1', '--runs', createFolderWith({})];
   // This format skips the mutants, which surviving-mutants.long.ts tests.
-  return runCliIn(dirname(copy), [...args, '--format', 'tap']);
+  return gradeInProcess('--solution', ...flags, '--format', 'tap');
 }
 
-test('the example passes', (t) => {
-  const { status, stderr } = checkCopy(example);
+/** Checks a copy of a chapter, and returns the message with which the command refuses it. */
+const findRefusal = (...edits) =>
+  checkChapter(copyChapter(...edits)).then(
+    () => 'accepted',
+    (error) => (error instanceof UsageError ? error.message : Promise.reject(error)),
+  );
 
-  t.equal(status, 0, stderr);
-  t.doesNotMatch(stderr, /fails these inherited runs/);
-  t.end();
+test('the example passes', async (t) => {
+  const takeWarnings = t.capture(console, 'error');
+
+  const { ok } = await checkChapter(example);
+
+  t.ok(ok);
+  t.deepEqual(takeWarnings(), []);
 });
 
-test("a dropped goal's runs that the solution fails are named, and the chapter passes", (t) => {
+test("a dropped goal's runs that the solution fails are named, and the chapter passes", async (t) => {
+  playOnly(t, baseOfWitness, 'election-quorums');
+  const takeWarnings = t.capture(console, 'error');
   // Only the goal `steady-leader` has runs with seven nodes.
   const check = `unsafe(everyStep({
     name: 'Seven', paper: 'P', says: 'S.',
@@ -59,31 +75,32 @@ test("a dropped goal's runs that the solution fails are named, and the chapter p
     text.replace('without: [', "$& 'steady-leader',").replace('checks: [', `$& ${check}`),
   );
 
-  const { status, stderr } = checkCopy(join(createFolderWith(files), '21-witness'));
+  const { ok } = await checkChapter(join(createFolderWith(files), '21-witness'));
 
-  t.equal(status, 0, stderr);
-  t.match(stderr, /fails these inherited runs, .*\n {2}election-quorums \d+: The check 'Seven'/);
-  t.end();
+  t.ok(ok);
+  const [warning] = takeWarnings()[0].args;
+  t.match(warning, /fails these inherited runs, .*\n {2}election-quorums \d+: The check 'Seven'/);
 });
 
-test('every check that the solution breaks is listed, by the name that `without` takes', (t) => {
-  const { status, stderr } = checkCopy(witness, 'without: [],');
+test('every check that the solution breaks is listed, by the name that `without` takes', async (t) => {
+  playOnly(t, baseOfWitness);
 
-  const listed = [...stderr.matchAll(/The check '(.*?)':/g)].map(([, name]) => name);
-  t.equal(status, 2);
+  const refusal = await findRefusal(witness, 'without: [],');
+
+  const listed = [...refusal.matchAll(/The check '(.*?)':/g)].map(([, name]) => name);
   t.deepEqual(listed.sort(), [
     'An election timeout starts an election',
     'Log Matching',
     'Only entries that match the leader count',
   ]);
-  t.match(stderr, /'Log Matching':.* This is a check of safety\./);
-  t.doesNotMatch(stderr, /starts an election':.* This is a check of safety\./);
-  t.end();
+  t.match(refusal, /'Log Matching':.* This is a check of safety\./);
+  t.doesNotMatch(refusal, /starts an election':.* This is a check of safety\./);
 });
 
-test('a missed goal, a lost attack, and wrong scenarios are listed together', (t) => {
+test('a missed goal, a lost attack, and wrong scenarios are listed together', async (t) => {
+  playOnly(t, baseOfExample);
   const scenario = `title: 'T', about: 'A.', nodes`;
-  const { status, stderr } = checkCopy(
+  const refusal = await findRefusal(
     example,
     `goals: [{ name: 'never', title: 'T', paper: 'P', says: 'S.', runs: 1, nodes: () => nodes, play: () => missGoal('it is too late') }],
     attacks: [{ name: 'a trick', rule: 'announce-commit', nodes, targets: nodes, play: () => beaten({ network: 'N.', node: 'Lost.', risk: 'R.' }) }],
@@ -93,41 +110,40 @@ test('a missed goal, a lost attack, and wrong scenarios are listed together', (t
     ],`,
   );
 
-  t.equal(status, 2);
-  t.match(stderr, /The goal 'never': it is too late/);
-  t.match(stderr, /The attack 'a trick': N\. Lost\./);
+  t.match(refusal, /The goal 'never': it is too late/);
+  t.match(refusal, /The attack 'a trick': N\. Lost\./);
   t.match(
-    stderr,
+    refusal,
     /The scenario 'idle': A ends with role "follower", but the outcome says "leader"/,
   );
-  t.match(stderr, /The scenario 'harmless': The outcome says that it violates 'Log Matching'/);
-  t.end();
+  t.match(refusal, /The scenario 'harmless': The outcome says that it violates 'Log Matching'/);
 });
 
-test('a check that throws is reported with its place, although it would cost no points', (t) => {
+test('a check that throws is reported with its place, although it would cost no points', async (t) => {
+  playOnly(t, baseOfWitness);
   const property = `everyStep({ name: 'Odd', paper: 'P', says: 'S.', breaks: ({ state }) => state.no.field })`;
 
-  const { status, stderr } = checkCopy(
+  const refusal = await findRefusal(
     witness,
     `checks: [{ property: ${property}, stake: 'difference', harm: 'H.' }],`,
   );
 
-  t.equal(status, 2);
-  t.match(stderr, /chapter\.ts:\d+: The check 'Odd' throws/);
-  t.end();
+  t.match(refusal, /chapter\.ts:\d+: The check 'Odd' throws/);
 });
 
-test('a rule that can do nothing, or stay as in the base, is named', (t) => {
-  const { status, stderr } = checkCopy(witness, 'goals: [], attacks: [], checks: [],');
+test('a rule that can do nothing, or stay as in the base, is named', async (t) => {
+  playOnly(t, baseOfWitness);
 
-  t.equal(status, 2);
-  t.match(stderr, /The rule 'start-pre-vote' can stay as it is in 07-prevote/);
-  t.match(stderr, /The rule 'forget-commands' can do nothing/);
-  t.match(stderr, /add a goal, a check, or an attack/);
-  t.end();
+  const refusal = await findRefusal(witness, 'goals: [], attacks: [], checks: [],');
+
+  t.match(refusal, /The rule 'start-pre-vote' can stay as it is in 07-prevote/);
+  t.match(refusal, /The rule 'forget-commands' can do nothing/);
+  t.match(refusal, /add a goal, a check, or an attack/);
 });
 
-test('rules that are tested only against each other can all be skipped together', (t) => {
+test('rules that are tested only against each other can all be skipped together', async (t) => {
+  // These runs notice if no node applies anything.
+  playOnly(t, baseOfWitness, 'recovery');
   const goal = `{ name: 'all-or-none', title: 'T', paper: 'P', says: 'S.', runs: 1, nodes: () => nodes, play(run) {
     run.timeout('W');
     const isSilent = run.cluster.inFlight.length === 0;
@@ -141,25 +157,23 @@ test('rules that are tested only against each other can all be skipped together'
     if (new Set(signs).size > 1) missGoal('W is only partly a witness');
   } }`;
 
-  const { status, stderr } = checkCopy(witness, `goals: [${goal}], attacks: [], checks: [],`);
+  const refusal = await findRefusal(witness, `goals: [${goal}], attacks: [], checks: [],`);
 
-  t.equal(status, 2);
-  t.match(stderr, /The rules .* can all be skipped together, which leaves 07-prevote/);
-  t.end();
+  t.match(refusal, /The rules .* can all be skipped together, which leaves 07-prevote/);
 });
 
-test('a chapter whose blank does not load in the sandbox is refused', (t) => {
+test('a chapter whose blank does not load in the sandbox is refused', async (t) => {
+  playOnly(t, baseOfExample);
   // The solution runs in Node.js, which has `process.cwd`, but a submission does not.
-  const { status, stderr } = checkCopy(example, '', (text) =>
+  const refusal = await findRefusal(example, '', (text) =>
     text.replace('announcedIndex: 0', 'announcedIndex: process.cwd().length * 0'),
   );
 
-  t.equal(status, 2);
-  t.match(stderr, /The blank exercise of 20-commit-notice does not load/);
-  t.end();
+  t.match(refusal, /The blank exercise of 20-commit-notice does not load/);
 });
 
 test('a blank that earns points is refused, with the tests that it passes', async (t) => {
+  playOnly(t, baseOfExample);
   // Nobody sends a notice, so no run reaches the todo. The command would already refuse this
   // chapter because its assigned rule can do nothing.
   const copy = copyChapter(
@@ -170,18 +184,20 @@ test('a blank that earns points is refused, with the tests that it passes', asyn
   );
   rmSync(join(copy, 'course.ts'));
   const chapter = loadOwnChapter(copy);
-  const workers = new Workers();
-  t.teardown(() => workers.stop());
-  const grading = { course: await loadCourse(undefined, [chapter]), workers, seed: 1 };
+  const grading = {
+    course: await loadCourse(undefined, [chapter]),
+    workers: new Workers(0),
+    seed: 1,
+  };
 
-  const refusal = await assertBlankEarnsNothing(chapter, grading).catch((error) => error.message);
+  const refusal = await messageOf(assertBlankEarnsNothing(chapter, grading));
 
   t.match(refusal, /passes these tests, so a student would get points for no work:\n[^]*Is safe/);
 });
 
 test('the example keeps every check of its base, and its rules fire in most inherited runs', (t) => {
   const { node, rubric, hints, base } = loadOwnChapter(example);
-  const plans = planRuns(base, 1);
+  const plans = sampleUnlessNightly(planRuns(base, 1), 2);
 
   const firedByRun = plans.map((plan) => {
     const fired = new Set();

@@ -3,15 +3,20 @@
 // These tests grade only `elect`, the capstone's first milestone.
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync, rmSync, utimesSync } from 'node:fs';
+import { utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
 import { findBegunCapstoneFile } from '../../../../apps/grader/submission/begun-capstone.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
-import { runCliIn } from '../../cli/short-gradings.ts';
+import { enterProject } from '../../cli/enter-project.ts';
+import { gradeWithArguments } from '../../cli/solutions.ts';
+import { createStubWorkers } from '../../cli/stub-workers.ts';
+import { watchOnceIn } from '../../cli/watch/once.ts';
+import { gradeClass } from '../grade-class.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
+import { passIfItStarts } from './start-only.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0 && !process.env.NO_SKIPS;
 
@@ -38,6 +43,9 @@ const withBuildTags = {
   'off.go': declareDebugIf('!debug'),
 };
 
+const workers = createStubWorkers(passIfItStarts);
+const grade = (...args: string[]) => gradeWithArguments(args, workers);
+
 /** Creates a student's project with these files in its folder `capstone`. */
 const createProject = (files: object) =>
   createFolderWith(
@@ -50,13 +58,14 @@ test(
   async (t) => {
     for (const [label, files] of Object.entries({ splitInTwo, besideDraft, withBuildTags })) {
       const project = createProject(files);
+      using _ = enterProject(project);
 
-      const { stdout } = runCliIn(project, ['grade', 'capstone', 'elect']);
+      const { text } = await grade('capstone', 'elect');
 
-      t.match(stdout, /raft.go passes Elect/, label);
+      t.match(text, /raft.go passes Elect/, label);
 
       // The database command runs a student's node from the binary that `watch` has left.
-      runCliIn(project, ['watch', 'capstone', 'elect', '--once']);
+      await watchOnceIn(project, ['capstone', 'elect'], passIfItStarts);
       const binary = join(project, 'capstone/raft');
       const { rules, stop } = await loadChosenNode({ exec: quoteForShell(binary) });
       const { state } = rules.step(rules.init('A', []), { type: 'ElectionTimeout' });
@@ -67,51 +76,50 @@ test(
   },
 );
 
-test('watch follows the program with the newest file, and shows its error', { skip }, (t) => {
+test('watch follows the program with the newest file, and shows its error', { skip }, async (t) => {
   // raft.py is newer than raft.go, but step.go, a part of the Go program, is the newest.
   const project = createProject({ ...splitInTwo, 'step.go': brokenStep, 'raft.py': 'begun' });
   utimesSync(join(project, 'capstone/raft.go'), 1, 1);
   utimesSync(join(project, 'capstone/raft.py'), 2, 2);
 
   const followedFile = findBegunCapstoneFile(join(project, 'capstone'));
-  const { stdout } = runCliIn(project, ['watch', 'capstone', '--once']);
+  const { output } = await watchOnceIn(project, ['capstone']);
 
   t.equal(followedFile, join(project, 'capstone/raft.go'));
   // "capstone/step.go:129\n … >129 │ var x = missing"
-  t.match(stdout, /capstone\/step.go[^]*var x = missing/);
-  t.end();
+  t.match(output, /capstone\/step.go[^]*var x = missing/);
 });
 
 test('in a class, each Go program is built from the latest of its files', { skip }, async (t) => {
-  // Canvas names a file <student>_<student ID>_<attachment ID>_<original name>.
-  const folder = createFolderWith({
-    // Ada has uploaded a broken step.go, and then a repaired one.
-    'class/ada_11_101_raft.go': withoutStep,
-    'class/ada_11_102_step.go': brokenStep,
-    'class/ada_11_103_step-1.go': onlyStep,
-    'class/bo_12_104_raft.zip': await zipFiles(besideDraft),
+  // Canvas names a file <student>_<student ID>_<attachment ID>_<original name>. Ada has uploaded a
+  // broken step.go, and then a repaired one.
+  const fromAda = {
+    'ada_11_101_raft.go': withoutStep,
+    'ada_11_102_step.go': brokenStep,
+    'ada_11_103_step-1.go': onlyStep,
+  };
+  const files = {
+    ...fromAda,
+    'bo_12_104_raft.zip': await zipFiles(besideDraft),
     // Cy's function `main` is not in raft.go.
-    'class/cy_13_105_raft.zip': await zipFiles({
+    'cy_13_105_raft.zip': await zipFiles({
       'raft.go': onlyStep,
       'main.go': withoutStep,
       'on.go': withBuildTags['on.go'],
       'off.go': withBuildTags['off.go'],
       'go.mod': 'module raft\ngo 1.18\n',
     }),
-  });
+  };
   const flags = ['--chapter', 'elect', '--allow-unsandboxed'];
 
-  const { stdout } = runCliIn(folder, ['grade', 'class', '--all', ...flags]);
+  const { text, points } = await gradeClass(files, flags, { workers });
 
-  const rows = JSON.parse(readFileSync(join(folder, 'graded/.rows.json'), 'utf8'));
-  const points = rows.map((row) => row.points);
   t.deepEqual(points, [60, 60, 60], 'all three get full marks');
-  t.doesNotMatch(stdout, /main\.go/, 'main.go is not reported as a second program');
+  t.doesNotMatch(text, /main\.go/, 'main.go is not reported as a second program');
 
   // Without --all, a folder with only Ada's uploads is a single submission.
-  rmSync(join(folder, 'class/bo_12_104_raft.zip'));
-  rmSync(join(folder, 'class/cy_13_105_raft.zip'));
-  const onlyAda = runCliIn(folder, ['grade', 'class', ...flags]);
+  const runs = createFolderWith({});
+  const onlyAda = await grade(createFolderWith(fromAda), ...flags, '--runs', runs);
 
-  t.equal(onlyAda.status, 0, "Ada's repaired file is used there, too");
+  t.ok(onlyAda.ok, "Ada's repaired file is used there, too");
 });
