@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { checkFlagsOfRun } from '../../../apps/cli/stress/flags.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { runStress } from './command.ts';
+import { runWarmStress } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
 test('an unusable flag is refused with a message that names it', (t) => {
@@ -47,7 +47,7 @@ test('flags that all suit real time, or all suit virtual time, are accepted', (t
 longTest('a flag for a new run is refused with the recording of an earlier run', async (t) => {
   const recording = join(packageRoot, 'test/apps/stress/recordings/votes-twice.jsonl.gz');
 
-  const { code, says } = await runStress(t, [recording, '--real-time']);
+  const { code, says } = runWarmStress(t, [recording, '--real-time']);
 
   const refusal = `\`--real-time\` applies only to a new run, but ${recording} is a recording of an earlier run.`;
   t.deepEqual([code, says.trim()], [2, refusal], 'the exit code, and the whole output');

@@ -16,7 +16,9 @@ import type { Test } from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { buildLab } from '../../../apps/stress/lab/build.ts';
 import { findLab } from '../../../apps/stress/lab/find.ts';
+import { describeLabLines } from '../../../apps/stress/report/format.ts';
 import { buildFolder, testLabFolder, writeFilesInto } from './command.ts';
+import { buildProgramOnce } from './labs.ts';
 
 /** The text of each file, by its path. */
 type Files = Record<string, string>;
@@ -121,17 +123,35 @@ const lab2025 = edited(
   ['src/raft/', 'src/raft1/'],
 );
 
-/** Builds a lab with these files, and returns the path of the program. */
-async function buildProgram(t: Test, files: Files) {
-  const { program } = await buildLab(findLab(folderWith(t, files)), buildFolder(t));
-  return program;
-}
+/** This lab has each of these peculiarities, so that the tests for them share one build. */
+const peculiarities: [from: string, to: string][] = [
+  // The reply gets a field that is named like the message's `type`, bytes, and an unexported field.
+  ['type RequestVoteReply struct {', '$&\nType string\nData []byte\nhidden int'],
+  // Make takes options after the usual arguments.
+  ['applyCh chan ApplyMsg) *Raft', 'applyCh chan ApplyMsg, options ...func(*Raft)) *Raft'],
+  // A candidate doesn't count its own vote, but asks itself for it in an RPC.
+  ['\n\tcountVote()', ''],
+  ['if peer == rf.me {', 'if false {'],
+  // The Persister prints "mine" whenever it saves.
+  ['p.raftstate, p.snapshot = state, snapshot', '$&\nprintln("mine")'],
+  // With the bug "skips-index", Raft announces each entry with an index that is 1 too high.
+  ['CommandIndex: rf.lastApplied', '$& + indexError'],
+  ['var bug = os.Getenv("BUG")', '$&\nvar indexError = map[string]int{"skips-index": 1}[bug]'],
+];
+
+const buildPeculiarLab = (t: Test) =>
+  buildProgramOnce('peculiar-lab', async (into) => {
+    const folder = folderWith(t, edited(lab, ...peculiarities));
+    const { program } = await buildLab(findLab(folder), into);
+    return program;
+  });
 
 /** Starts the program as n1, which saves its state in the folder `disk`. No other node runs. */
-function startNode(t: Test, program: string, disk: string, cluster = ['n1']) {
-  const child = spawn(program, { env: { ...process.env, BUG: '', RAFT_DATA_DIR: disk } });
+function startNode(t: Test, program: string, disk: string, { cluster = ['n1'], BUG = '' } = {}) {
+  const child = spawn(program, { env: { ...process.env, BUG, RAFT_DATA_DIR: disk } });
   t.teardown(() => void child.kill('SIGKILL'));
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
+  const compactReports: Body[] = [];
   let stderr = '';
   let lastId = 0;
   child.stderr.on('data', (text) => (stderr += text));
@@ -146,6 +166,7 @@ function startNode(t: Test, program: string, disk: string, cluster = ['n1']) {
     const line = await lines.next();
     if (line.done) return {};
     const { body } = JSON.parse(line.value);
+    if (body.type === 'compact') compactReports.push(body);
     return fits(body) ? body : next(fits);
   };
 
@@ -176,15 +197,7 @@ function startNode(t: Test, program: string, disk: string, cluster = ['n1']) {
   };
 
   const ready = ask({ type: 'init', node_id: 'n1', node_ids: cluster });
-  return { ready, send, next, ask, askLeader, kill, stop };
-}
-
-/** Builds a lab, and starts it as a cluster of one node with an empty disk. */
-async function buildAndStartNode(t: Test, files: Files) {
-  const program = await buildProgram(t, files);
-  const node = startNode(t, program, folderWith(t));
-  await node.ready;
-  return node;
+  return { ready, send, next, ask, askLeader, kill, stop, compactReports };
 }
 
 /**
@@ -206,7 +219,7 @@ for (const { year, files, path, layout } of years) {
     const folder = folderWith(t, files);
     const disk = folderWith(t);
 
-    const build = await buildLab(findLab(join(folder, path)), folderWith(t));
+    const build = await buildLab(findLab(join(folder, path)), buildFolder(t));
 
     t.equal(build.layout, layout);
     t.deepEqual(filesIn(folder), files, 'the folder is unchanged');
@@ -229,6 +242,10 @@ for (const { year, files, path, layout } of years) {
 
     const rightSwap = await node.ask({ type: 'cas', key: 39, from: 39, to: 7 });
     t.equal(rightSwap.type, 'cas_ok');
+
+    // "Snapshot ran to its end at snapshot.go:20"
+    if (year !== 2020)
+      t.match(describeLabLines(node.compactReports[0].code), /^Snapshot ran to its end/);
 
     await node.kill();
     const restarted = startNode(t, build.program, disk);
@@ -254,17 +271,12 @@ for (const { year, files, path, layout } of years) {
 }
 
 test('RPCs become JSON with their exported fields, and no msg_id is reused', withGo, async (t) => {
-  // The reply gets a field that is named like the message's `type`, bytes, and an unexported field.
-  const files = edited(lab, [
-    'type RequestVoteReply struct {',
-    '$&\nType string\nData []byte\nhidden int',
-  ]);
-  const program = await buildProgram(t, files);
+  const program = await buildPeculiarLab(t);
   const disk = folderWith(t);
   const isRequestVote = (body: Body) => body.type === 'RequestVote';
 
   // n2 never answers, so n1 keeps campaigning. `gob` has the arguments in Go's own encoding.
-  const node = startNode(t, program, disk, ['n1', 'n2']);
+  const node = startNode(t, program, disk, { cluster: ['n1', 'n2'] });
   await node.ready;
   const { gob, msg_id, ...firstCall } = await node.next(isRequestVote);
   const read = await node.ask({ type: 'read', key: 1 });
@@ -279,7 +291,7 @@ test('RPCs become JSON with their exported fields, and no msg_id is reused', wit
   t.equal(read.code, errorCodes.unavailable);
 
   await node.kill();
-  const restarted = startNode(t, program, disk, ['n1', 'n2']);
+  const restarted = startNode(t, program, disk, { cluster: ['n1', 'n2'] });
   await restarted.ready;
   const laterCall = await restarted.next(isRequestVote);
 
@@ -306,42 +318,27 @@ test('RPCs become JSON with their exported fields, and no msg_id is reused', wit
   );
 });
 
-test('a lab whose Make takes options after the usual arguments works', withGo, async (t) => {
-  const files = edited(lab, [
-    'applyCh chan ApplyMsg) *Raft',
-    'applyCh chan ApplyMsg, options ...func(*Raft)) *Raft',
-  ]);
-  t.notDeepEqual(files, lab, 'the edit has applied');
-  const node = await buildAndStartNode(t, files);
+test(
+  'a lab may have options for Make, RPCs to itself, and its own persister',
+  withGo,
+  async (t) => {
+    const missingEdits = peculiarities.filter(
+      ([from]) => !Object.values(lab).join().includes(from),
+    );
+    t.deepEqual(missingEdits, [], 'each edit has applied');
+    const node = startNode(t, await buildPeculiarLab(t), folderWith(t));
+    await node.ready;
 
-  const reply = await node.askLeader({ type: 'write', key: 1, value: 1 });
+    const reply = await node.askLeader({ type: 'write', key: 1, value: 1 });
+    const { errors } = await node.stop();
 
-  t.equal(reply.type, 'write_ok');
-});
-
-test('a lab that sends RPCs to itself works', withGo, async (t) => {
-  // Our candidate counts its own vote, and skips itself among the peers. This one does neither.
-  const files = edited(lab, ['\n\tcountVote()', ''], ['if peer == rf.me {', 'if false {']);
-  const node = await buildAndStartNode(t, files);
-
-  const reply = await node.askLeader({ type: 'write', key: 1, value: 1 });
-
-  t.equal(reply.type, 'write_ok');
-});
-
-test("a student's changes to the persister are kept", withGo, async (t) => {
-  // This Persister prints "mine" whenever it saves.
-  const files = edited(lab, ['p.raftstate, p.snapshot = state, snapshot', '$&\nprintln("mine")']);
-  const node = await buildAndStartNode(t, files);
-
-  await node.askLeader({ type: 'read', key: 1 });
-  const { errors } = await node.stop();
-
-  t.match(errors, /^mine/);
-});
+    t.equal(reply.type, 'write_ok');
+    t.match(errors, /^mine/);
+  },
+);
 
 test('if its last save is damaged, a node restarts with the one before', withGo, async (t) => {
-  const program = await buildProgram(t, lab);
+  const program = await buildPeculiarLab(t);
   const disk = folderWith(t);
   const node = startNode(t, program, disk);
   await node.ready;
@@ -364,9 +361,8 @@ test('if its last save is damaged, a node restarts with the one before', withGo,
 });
 
 test('if Raft skips an index on applyCh, the node reports the wrong index', withGo, async (t) => {
-  // This Raft announces each entry with an index that is 1 too high.
-  const files = edited(lab, ['CommandIndex: rf.lastApplied', '$& + 1']);
-  const node = await buildAndStartNode(t, files);
+  const node = startNode(t, await buildPeculiarLab(t), folderWith(t), { BUG: 'skips-index' });
+  await node.ready;
   const bootReport = await node.next(isBootReport);
   t.deepEqual(bootReport, { type: 'boot', takenAt: 0, isStrict: false });
 
@@ -469,29 +465,29 @@ test('a failed download names the module and the network, not the code', withGo,
   }
 });
 
-test("a lab builds despite Go settings that would break the student's build", withGo, async (t) => {
-  setEnvironment(t, 'GOFLAGS', '-mod=vendor');
-  setEnvironment(t, 'GOWORK', '/missing/go.work');
-  setEnvironment(t, 'GOTOOLCHAIN', 'go1.999.0');
-  setEnvironment(t, 'GO111MODULE', 'off');
-  setEnvironment(t, 'GOPROXY', 'off');
-  // Its go.mod, too, asks for a version of Go that doesn't exist.
-  const folder = folderWith(t, edited(lab2025, ['go 1.22', 'go 1.999.0']));
+test(
+  "Go's settings don't matter, but the loop variables of Go 1.22 need that version",
+  withGo,
+  async (t) => {
+    // Each of these settings would break the student's own build.
+    setEnvironment(t, 'GOFLAGS', '-mod=vendor');
+    setEnvironment(t, 'GOWORK', '/missing/go.work');
+    setEnvironment(t, 'GOTOOLCHAIN', 'go1.999.0');
+    setEnvironment(t, 'GO111MODULE', 'off');
+    setEnvironment(t, 'GOPROXY', 'off');
+    // Its go.mod, too, asks for a version of Go that doesn't exist.
+    const laterLab = edited(lab2025, ['go 1.22', 'go 1.999.0']);
+    // Our goroutines get `peer` as an argument. These capture the loop variable instead, which all
+    // iterations share before Go 1.22.
+    const files = edited(laterLab, ['go func(peer int)', 'go func()'], ['}(peer)', '}()']);
 
-  t.equal(await tryToBuild(t, folder), 'built');
-});
+    const outcome = await tryToBuild(t, folderWith(t, files));
 
-test('a lab that relies on the loop variables of Go 1.22 needs that version', withGo, async (t) => {
-  // Our goroutines get `peer` as an argument. These capture the loop variable instead, which all
-  // iterations share before Go 1.22.
-  const files = edited(lab2025, ['go func(peer int)', 'go func()'], ['}(peer)', '}()']);
-
-  const outcome = await tryToBuild(t, folderWith(t, files));
-
-  // An older Go gets "… needs Go 1.22 … election.go:<line> would share the variable peer …".
-  const expected =
-    Number(goVersion) < 22
-      ? /needs Go 1\.22.*election\.go:\d+ would share the variable peer/
-      : /^built$/;
-  t.match(outcome, expected);
-});
+    // An older Go gets "… needs Go 1.22 … election.go:<line> would share the variable peer …".
+    const expected =
+      Number(goVersion) < 22
+        ? /needs Go 1\.22.*election\.go:\d+ would share the variable peer/
+        : /^built$/;
+    t.match(outcome, expected);
+  },
+);

@@ -15,7 +15,7 @@ import { readRecordingHeader } from '../../../apps/stress/judge/recording.ts';
 import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { summarizeStressRun } from '../../../apps/stress/report/summary.ts';
 import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
-import { rulesByBug, rulesByLabOnlyBug, runStress, scratchFolder } from './command.ts';
+import { rulesByBug, rulesByLabOnlyBug, runWarmStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
 const folder = join(packageRoot, 'test/apps/stress/recordings');
@@ -30,11 +30,20 @@ async function judgeFile(file: string) {
   return judgeRecording(source, (await readRecordingHeader(source))!);
 }
 
-longTest('in the recording of each bug, the judge names a rule that describes it', async (t) => {
-  for (const [bug, fittingRules] of Object.entries(fittingRulesByBug)) {
-    const { finding } = await judgeFile(recordingNamed(bug));
+longTest('each recorded bug gets a fitting rule, and any assumption is stated', async (t) => {
+  const unprovenBugs = ['keepapplied', 'stops-campaigning'];
 
-    t.ok(finding && fittingRules.includes(finding.rule), `${bug}: ${finding?.says}`);
+  for (const [bug, fittingRules] of Object.entries(fittingRulesByBug)) {
+    const judge = await judgeFile(recordingNamed(bug));
+
+    t.ok(fittingRules.includes(judge.finding?.rule), `${bug}: ${judge.finding?.says}`);
+
+    const [{ heading, lines }] = summarizeStressRun(judge, () => '');
+    // "Broken: A node voted twice in one term"
+    const [verdict] = heading.split(':');
+    const statesAssumption = lines.some(([label]) => label === 'assumes');
+    const expected = unprovenBugs.includes(bug) ? ['Check this', true] : ['Broken', false];
+    t.deepEqual([verdict, statesAssumption], expected, bug);
   }
 
   t.equal(
@@ -42,22 +51,6 @@ longTest('in the recording of each bug, the judge names a rule that describes it
     Object.keys(fittingRulesByBug).length + 1,
     'the only other recording is odd-names',
   );
-});
-
-longTest('a proven bug is called "Broken", and any other says what it assumes', async (t) => {
-  const unprovenBugs = ['keepapplied', 'stops-campaigning'];
-
-  for (const bug of Object.keys(fittingRulesByBug)) {
-    const judge = await judgeFile(recordingNamed(bug));
-
-    const [{ heading, lines }] = summarizeStressRun(judge, () => '');
-
-    // "Broken: A node voted twice in one term"
-    const [verdict] = heading.split(':');
-    const statesAssumption = lines.some(([label]) => label === 'assumes');
-    const expected = unprovenBugs.includes(bug) ? ['Check this', true] : ['Broken', false];
-    t.deepEqual([verdict, statesAssumption], expected, bug);
-  }
 });
 
 test("etcd's library is not accused when it tells a stale leader the newer term", async (t) => {
@@ -79,7 +72,7 @@ longTest('a bug in messages with unknown names is found only with a names file',
   const args = [recordingNamed('odd-names'), '--out', scratchFolder(t)];
   const namesFile = join(packageRoot, 'test/apps/stress/odd-names.json');
 
-  const withoutNames = await runStress(t, args);
+  const withoutNames = runWarmStress(t, args);
 
   t.equal(withoutNames.code, 2);
   // "None of the 13 message rules could be checked … melon is not understood. … --names …"
@@ -88,7 +81,7 @@ longTest('a bug in messages with unknown names is found only with a names file',
     /None of the \d+ message rules could be checked.*melon is not understood\. Fields not read: otter.*--names/,
   );
 
-  const withNames = await runStress(t, [...args, '--names', namesFile]);
+  const withNames = runWarmStress(t, [...args, '--names', namesFile]);
 
   t.equal(withNames.code, 1);
   t.match(withNames.says, /Broken: An entry was committed without a majority/);
@@ -99,7 +92,7 @@ longTest('the sample result in docs/stress.md is what the command prints', async
   const [, sample] = /```text\n(.*?)  lesson/s.exec(readPackageFile('docs/stress.md'));
   const recording = join(packageRoot, 'test/apps/stress/cases/lab-with-lines.jsonl.gz');
 
-  const { says, code } = await runStress(t, [recording, '--out', scratchFolder(t)]);
+  const { says, code } = runWarmStress(t, [recording, '--out', scratchFolder(t)]);
 
   t.equal(code, 1);
   // `says` has a single space for each run of whitespace.
@@ -141,7 +134,7 @@ longTest('a recording that is cut off before the bug is read, but gets no verdic
   const firstHalf = saveRecording(t, packed.subarray(0, packed.length / 2));
 
   const outcome = await describeOutcome(firstHalf);
-  const { says } = await runStress(t, [firstHalf]);
+  const { says } = runWarmStress(t, [firstHalf]);
 
   t.equal(outcome, 'nothing');
   t.match(says, /Could not judge The recording stops before the end/);

@@ -7,7 +7,13 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
-import { testNodeCommand, runStress, scratchFolder, startStress } from './command.ts';
+import {
+  testNodeCommand,
+  runStress,
+  runWarmStress,
+  scratchFolder,
+  startStress,
+} from './command.ts';
 
 /** What precedes the paths of a run's files, which start at the heading "Look closer". */
 const summaryIn = (says: string) => says.split('Look closer')[0];
@@ -26,7 +32,7 @@ test('a short run of a correct node is clean, and its recording is judged the sa
   const [runFolder = ''] = readdirSync(join(run.cwd, 'raft-stress'));
   const recording = join('raft-stress', runFolder, 'recording.jsonl.gz');
 
-  const rejudged = await runStress(t, [recording], {}, run.cwd);
+  const rejudged = runWarmStress(t, [recording], run.cwd);
 
   t.equal(rejudged.code, 0);
   t.equal(summaryIn(rejudged.says), summaryIn(run.says));
@@ -76,7 +82,7 @@ test('a program that crashes, or prints what is no valid message, gets an explan
   ];
 
   for (const { command, expected } of cases) {
-    const { code, says } = await runStress(t, ['--exec', command, '--nodes', '2']);
+    const { code, says } = runWarmStress(t, ['--exec', command, '--nodes', '2']);
 
     t.equal(code, 2, command);
     t.match(says, expected);

@@ -7,27 +7,27 @@ import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { votesTwice } from '../../stress/report/moments.ts';
-import { runStress, scratchFolder } from '../../stress/command.ts';
-import { labWithServices } from '../../stress/services/lab.ts';
+import { runWarmStress, scratchFolder } from '../../stress/command.ts';
+import { sharedLab } from '../../stress/labs.ts';
 
 test('the diagram goes beside the recording or into --out, and the verdict does not need it', async (t) => {
   const cwd = scratchFolder(t);
   writeFileSync(join(cwd, 'run.jsonl'), votesTwice(1).lines.join('\n'));
-  const stress = (...flags: string[]) => runStress(t, ['run.jsonl', ...flags], {}, cwd);
+  const stress = (...flags: string[]) => runWarmStress(t, ['run.jsonl', ...flags], cwd);
   const exists = (path: string) => existsSync(join(cwd, path));
 
-  const withOut = await stress('--out', 'out');
+  const withOut = stress('--out', 'out');
 
   // "diagram out/moment.html notebook npx raft-notebook notebook run.jsonl"
   t.match(withOut.says, /diagram out.moment\.html notebook .*notebook run\.jsonl/);
   t.ok(exists('out/moment.html') && !exists('moment.html'), 'the diagram is only in --out');
 
-  await stress();
+  stress();
 
   t.ok(exists('moment.html'), 'without --out, the diagram is beside the recording');
 
   // This folder can't be created, because run.jsonl is a file.
-  const withBadOut = await stress('--out', 'run.jsonl/out');
+  const withBadOut = stress('--out', 'run.jsonl/out');
 
   // "Broken: A node voted twice in one term … diagram not written: ENOTDIR: not a directory, …"
   t.match(withBadOut.says, /Broken: A node voted twice in one term.*diagram not written/);
@@ -38,7 +38,7 @@ test("a new run does not replace a user's file that has the name of its recordin
   const cwd = scratchFolder(t);
   writeFileSync(join(cwd, 'recording.jsonl.gz'), 'mine\n');
 
-  const { code, says } = await runStress(t, ['--exec', 'true', '--out', '.'], {}, cwd);
+  const { code, says } = runWarmStress(t, ['--exec', 'true', '--out', '.'], cwd);
 
   t.equal(code, 2);
   t.match(says, /will not be overwritten/);
@@ -48,9 +48,9 @@ test("a new run does not replace a user's file that has the name of its recordin
 test("a run of a service does not delete a user's porcupine.html", async (t) => {
   const cwd = scratchFolder(t);
   writeFileSync(join(cwd, 'porcupine.html'), 'mine');
-  const kvraft = join(labWithServices(t), 'kvraft');
+  const kvraft = await sharedLab('services', 'kvraft');
 
-  const { code, says } = await runStress(t, [kvraft, '--seed', '1', '--out', '.'], {}, cwd);
+  const { code, says } = runWarmStress(t, [kvraft, '--seed', '1', '--out', '.'], cwd);
 
   t.equal(code, 2);
   t.match(says, /porcupine\.html already exists/);
@@ -60,10 +60,10 @@ test("a run of a service does not delete a user's porcupine.html", async (t) => 
 test("the draft for --names does not replace a user's file, and is accepted unedited", async (t) => {
   const cwd = scratchFolder(t);
   const recording = join(packageRoot, 'test/apps/stress/recordings/odd-names.jsonl.gz');
-  const stress = (...flags: string[]) => runStress(t, [recording, '--out', '.', ...flags], {}, cwd);
+  const stress = (...flags: string[]) => runWarmStress(t, [recording, '--out', '.', ...flags], cwd);
   writeFileSync(join(cwd, 'names-draft.json'), 'mine');
 
-  const withoutNames = await stress();
+  const withoutNames = stress();
 
   // "A draft … Then run: npx raft-notebook stress …/odd-names.jsonl.gz --names names-draft-2.json"
   t.match(
@@ -72,7 +72,7 @@ test("the draft for --names does not replace a user's file, and is accepted uned
   );
   t.equal(readFileSync(join(cwd, 'names-draft.json'), 'utf8'), 'mine');
 
-  const withDraft = await stress('--names', 'names-draft-2.json');
+  const withDraft = stress('--names', 'names-draft-2.json');
 
   t.equal(withDraft.code, 2);
   // The draft's guesses are ignored until the user confirms them, so `stress` still says

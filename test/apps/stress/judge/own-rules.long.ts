@@ -8,7 +8,7 @@ import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { chapterNamed } from '../../../support.ts';
 import type { Mail } from './script.ts';
 import { Script } from './script.ts';
-import { isLong } from '../../../tiers.ts';
+import { isNightly } from '../../../tiers.ts';
 
 const faults = {
   drop: 0.1,
@@ -57,10 +57,13 @@ function judgeSimulatedRun(chapter: string, seed: number) {
 }
 
 test('the judge can check every rule on our own nodes, and finds none broken', (t) => {
-  const seedCount = Number(process.env.SEEDS ?? (isLong ? 6 : 1));
+  const seedCount = Number(process.env.SEEDS ?? (isNightly ? 6 : 1));
+  // The seed also decides the size of the cluster, so each chapter begins with another one.
+  const firstSeedByChapter = { '08-persistence': 2, '10-snapshots': 1, '13-database': 3 };
 
-  for (const chapter of ['08-persistence', '10-snapshots', '13-database']) {
-    for (let seed = 1; seed <= seedCount; seed++) {
+  for (const [chapter, seedInCi] of Object.entries(firstSeedByChapter)) {
+    const firstSeed = isNightly ? 1 : seedInCi;
+    for (let seed = firstSeed; seed < firstSeed + seedCount; seed++) {
       const { finding, messageCoverage, elections } = judgeSimulatedRun(chapter, seed);
 
       // The judge skips a rule if no message has shown a field that the rule needs.

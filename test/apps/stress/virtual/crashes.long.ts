@@ -3,14 +3,10 @@
 // ../lab/src/raft/crashes.go, where a comment such as `// panic` marks each expected line.
 // A heading starts with "Broken" for a proven bug, and with "Check this" for a likely one.
 
-import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import test from 'tape';
 import { openLogSource } from '../../../../apps/cli/common/log-files.ts';
-import { packageRoot } from '../../../../lib/files/root.ts';
 import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
-import { recordingFormat, recordingVersion } from '../../../../apps/stress/judge/recording.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts';
 import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
@@ -18,46 +14,18 @@ import {
   summarizeStressRun,
   computeStressVerdict,
 } from '../../../../apps/stress/report/summary.ts';
-import { runInVirtualTime } from '../../../../apps/stress/virtual/run-once.ts';
-import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
-import { skipUnlessNewGo } from './new-go.ts';
-import { testLabFolder, sharedFolder } from '../command.ts';
+import { scratchFolder, testLabFolder } from '../command.ts';
+import { runScenario } from '../labs.ts';
+import { test } from './new-go.ts';
+import { hastenWatchdog } from './quick-watchdog.ts';
 
 const lab = findLab(testLabFolder);
-const folder = sharedFolder('crashes-');
-
-const header = {
-  format: recordingFormat,
-  version: recordingVersion,
-  program: 'lab',
-  nodes: ['n1', 'n2', 'n3'],
-  seed: 1,
-  faults: [],
-  firstServer: 0,
-} as const;
 
 const noLessonLink = () => '';
 
-/** The lab is built once, by the first test that runs it. */
-let program: Promise<string> | undefined;
-
 /** Runs the lab with this bug, and returns the judge. It saves a recording if it gets a path. */
-async function runWithBug(bug: string, recording?: string) {
-  program ??= buildLabScenario(lab, folder);
-  const env = {
-    ...goRuntimeEnvironment,
-    RAFT_SEED: '1',
-    RAFT_SECONDS: '30',
-    RAFT_NODES: '3',
-    RAFT_FAULTS: '',
-    BUG: bug,
-    // As in `stress`, a recorded run writes each event at once, and any other run buffers them.
-    ...(recording && { RAFT_FLUSH: '1' }),
-  };
-  const { judge } = await runInVirtualTime({ program: await program, env, header, recording });
-  return judge;
-}
+const runWithBug = (BUG: string, recording?: string) =>
+  runScenario({ seconds: 30, nodes: 3, faults: [] }, { BUG }, recording);
 
 const crashesSource = readFileSync(join(lab.raft, 'crashes.go'), 'utf8').split('\n');
 
@@ -73,95 +41,83 @@ const placesOf = (stack) => stack.frames.map(({ file, line }) => `${basename(fil
 
 const summaryOf = (judge) => summarizeStressRun(judge, noLessonLink);
 
-test(
-  "a crash is reported with Go's message, the crashed node, and only the student's lines",
-  skipUnlessNewGo,
-  async (t) => {
-    const cases = [
-      { bug: 'panic', message: /^panic: runtime error: index out of range/, heading: /^Broken: / },
-      {
-        bug: 'unlocks-twice',
-        message: /^fatal error: sync: unlock of unlocked mutex$/,
-        heading: /^Broken: /,
-      },
-      // This one calls log.Fatal: "os.Exit(1), after printing: 2009/11/22 07:25:59 giving up"
-      { bug: 'fatal', message: /^os\.Exit\(1\).* giving up$/, heading: /^Broken: / },
-      // An overflow proves no bug, because Go's own limit for a stack is higher than ours.
-      { bug: 'recursion', message: /^fatal error: stack overflow$/, heading: /^Check this: / },
-    ];
+test("a crash is reported with Go's message, the crashed node, and only the student's lines", async (t) => {
+  const cases = [
+    { bug: 'panic', message: /^panic: runtime error: index out of range/, heading: /^Broken: / },
+    {
+      bug: 'unlocks-twice',
+      message: /^fatal error: sync: unlock of unlocked mutex$/,
+      heading: /^Broken: /,
+    },
+    // This one calls log.Fatal: "os.Exit(1), after printing: 2009/11/22 07:25:59 giving up"
+    { bug: 'fatal', message: /^os\.Exit\(1\).* giving up$/, heading: /^Broken: / },
+    // An overflow proves no bug, because Go's own limit for a stack is higher than ours.
+    { bug: 'recursion', message: /^fatal error: stack overflow$/, heading: /^Check this: / },
+  ];
 
-    for (const { bug, message, heading } of cases) {
-      const judge = await runWithBug(bug);
+  for (const { bug, message, heading } of cases) {
+    const judge = await runWithBug(bug);
 
-      t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
-      t.match(judge.finding.says, message);
-      t.match(summaryOf(judge)[0].heading, heading);
+    t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
+    t.match(judge.finding.says, message);
+    t.match(summaryOf(judge)[0].heading, heading);
 
-      const [stack] = judge.ending.stacks;
-      t.ok(placesOf(stack).includes(placeMarked(bug)), 'the stack has the line of the bug');
-      t.ok(
-        stack.frames.every(({ file }) => file.startsWith(lab.raft)),
-        "the stack has only the student's files",
-      );
-
-      // These bugs strike in a leader, and a run without faults has only one.
-      const leaders = [...judge.elections.leaders.values()].map((leader) => leader.from);
-      t.deepEqual([stack.node], leaders);
-    }
-
-    // Before it panics, the lab writes this file to its working folder.
-    const isFileLeft =
-      existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt'));
-    t.notOk(isFileLeft, "the lab's file is neither in our folder nor in the student's");
-  },
-);
-
-test(
-  'a panic has the same summary with and without a recording, and the recording keeps its line',
-  skipUnlessNewGo,
-  async (t) => {
-    const recording = join(folder, 'panic.jsonl.gz');
-
-    const recordedSummary = summaryOf(await runWithBug('panic', recording));
-    const unrecordedSummary = summaryOf(await runWithBug('panic'));
-
-    t.deepEqual(unrecordedSummary, recordedSummary, 'no event is lost in a buffer');
-
-    // Judge the saved recording, and render its page.
-    const source = await openLogSource(recording, 'panic');
-    const judge = await judgeRecording(source, header);
-    t.deepEqual(summaryOf(judge), recordedSummary);
-
-    const page = renderExcerptPage(await readRecordingExcerpt(source, judge, noLessonLink), []);
-    t.ok(page.includes(placeMarked('panic')), 'the page names the line of the panic');
-  },
-);
-
-test(
-  'a deadlock on applyCh shows who has the lock, and who waits for it',
-  skipUnlessNewGo,
-  async (t) => {
-    // Raft holds its lock while it sends on applyCh. The receiver is in Snapshot, which needs it.
-    const { ending } = await runWithBug('applies-with-lock', join(folder, 'deadlock.jsonl.gz'));
-
-    const [whereLockWasTaken, holder, ...waiters] = ending.stacks;
-    t.equal(ending.reason, 'deadlock');
-    t.equal(placesOf(whereLockWasTaken)[0], placeMarked('takes the lock'));
-    t.deepEqual(
-      [holder.says, placesOf(holder)[0]],
-      [
-        'the goroutine that took the lock now waits to send on a channel',
-        placeMarked('applies-with-lock'),
-      ],
+    const [stack] = judge.ending.stacks;
+    t.ok(placesOf(stack).includes(placeMarked(bug)), 'the stack has the line of the bug');
+    t.ok(
+      stack.frames.every(({ file }) => file.startsWith(lab.raft)),
+      "the stack has only the student's files",
     );
 
-    const waitsInSnapshot = ({ says, frames }) =>
-      /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot';
-    t.ok(waiters.some(waitsInSnapshot), 'a goroutine waits for the lock in Snapshot');
-  },
-);
+    // These bugs strike in a leader, and a run without faults has only one.
+    const leaders = [...judge.elections.leaders.values()].map((leader) => leader.from);
+    t.deepEqual([stack.node], leaders);
+  }
 
-test('a goroutine that waits for its own lock is told so', skipUnlessNewGo, async (t) => {
+  // Before it panics, the lab writes this file to its working folder.
+  const isFileLeft = existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt'));
+  t.notOk(isFileLeft, "the lab's file is neither in our folder nor in the student's");
+});
+
+test('a panic has the same summary with and without a recording, and the recording keeps its line', async (t) => {
+  const recording = join(scratchFolder(t), 'panic.jsonl.gz');
+
+  const recorded = await runWithBug('panic', recording);
+  const recordedSummary = summaryOf(recorded);
+  const unrecordedSummary = summaryOf(await runWithBug('panic'));
+
+  t.deepEqual(unrecordedSummary, recordedSummary, 'no event is lost in a buffer');
+
+  // Judge the saved recording, and render its page.
+  const source = await openLogSource(recording, 'panic');
+  const judge = await judgeRecording(source, recorded.header);
+  t.deepEqual(summaryOf(judge), recordedSummary);
+
+  const page = renderExcerptPage(await readRecordingExcerpt(source, judge, noLessonLink), []);
+  t.ok(page.includes(placeMarked('panic')), 'the page names the line of the panic');
+});
+
+test('a deadlock on applyCh shows who has the lock, and who waits for it', async (t) => {
+  // Raft holds its lock while it sends on applyCh. The receiver is in Snapshot, which needs it.
+  const { ending } = await runWithBug('applies-with-lock', join(scratchFolder(t), 'run.gz'));
+
+  const [whereLockWasTaken, holder, ...waiters] = ending.stacks;
+  t.equal(ending.reason, 'deadlock');
+  t.equal(placesOf(whereLockWasTaken)[0], placeMarked('takes the lock'));
+  t.deepEqual(
+    [holder.says, placesOf(holder)[0]],
+    [
+      'the goroutine that took the lock now waits to send on a channel',
+      placeMarked('applies-with-lock'),
+    ],
+  );
+
+  const waitsInSnapshot = ({ says, frames }) =>
+    /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot';
+  t.ok(waiters.some(waitsInSnapshot), 'a goroutine waits for the lock in Snapshot');
+});
+
+test('a goroutine that waits for its own lock is told so', async (t) => {
   const judge = await runWithBug('locks-twice');
 
   t.equal(summaryOf(judge)[0].heading, 'Check this: A server hangs');
@@ -171,7 +127,9 @@ test('a goroutine that waits for its own lock is told so', skipUnlessNewGo, asyn
   t.deepEqual([reason, placesOf(holder)[0]], ['deadlock', placeMarked('locks-twice')]);
 });
 
-test('a loop that never waits is stopped, and its line is named', skipUnlessNewGo, async (t) => {
+test('a loop that never waits is stopped, and its line is named', async (t) => {
+  hastenWatchdog(t);
+
   // These loops poll the clock, print, and start RPCs.
   for (const bug of ['spin', 'floods-prints', 'floods-calls']) {
     const judge = await runWithBug(bug);
@@ -188,40 +146,10 @@ test('a loop that never waits is stopped, and its line is named', skipUnlessNewG
   }
 });
 
-test('a lab that leaks memory is stopped, but not called broken', skipUnlessNewGo, async (t) => {
+test('a lab that leaks memory is stopped, but not called broken', async (t) => {
   const judge = await runWithBug('leak');
 
   t.equal(computeStressVerdict(judge), 'undecided');
   // "… it needed more than 140 MB of memory. Look for goroutines that never exit, …"
   t.match(judge.ending.says, /more than \d+ MB of memory\. Look for goroutines/);
 });
-
-test(
-  "if `stress` gets SIGKILL, the lab's process ends, and its temporary folder is removed",
-  { timeout: 60_000 },
-  async (t) => {
-    // This script stands in for `stress`, and its `sleep` for the lab. It prints the folder's path.
-    const script = `
-    const { spawn } = require('node:child_process');
-    const folder = require('./apps/stress/virtual/guarded-folder.ts').createGuardedFolder('raft-run-');
-    const child = spawn('sleep', ['600'], { detached: true, stdio: 'inherit' });
-    folder.guardGroup(child.pid);
-    console.log(folder.path);`;
-    const parent = spawn(process.execPath, ['-e', script], {
-      cwd: packageRoot,
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-    const guardedFolder = await new Promise<string>((resolve) =>
-      parent.stdout.once('data', (text) => resolve(String(text).trim())),
-    );
-    t.ok(existsSync(guardedFolder));
-
-    parent.kill('SIGKILL');
-
-    // `sleep` shares the parent's output pipe, so 'close' comes only when both have ended. If the
-    // process or the folder stays, the test fails by its timeout.
-    await new Promise((resolve) => parent.once('close', resolve));
-    while (existsSync(guardedFolder)) await new Promise((resolve) => setTimeout(resolve, 10));
-    t.pass('the pipe has ended, and the folder is gone');
-  },
-);

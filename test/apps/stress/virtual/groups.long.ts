@@ -1,52 +1,21 @@
 // The sharded lab of MIT 6.5840 runs several Raft groups at once, each with a group ID (gid). The
 // judge, which checks Raft's rules on the messages of a run, must watch each group separately.
-// The Go tests that run here are in groups/shardkv and ../services/shardkv.
+// The Go tests that run here are in ../services/shardkv.
 
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'tape';
-import type { Test } from 'tape';
-import { packageRoot } from '../../../../lib/files/root.ts';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
-import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
-import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
-import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { buildFolder, runStress, scratchFolder, readGzipped } from '../command.ts';
-import { labWithServices } from '../services/lab.ts';
-import { skipUnlessNewGo } from './new-go.ts';
+import { readGzipped, runWarmStress } from '../command.ts';
+import { buildGoTestsOnce, buildShardedTestsOnce, copyLab } from '../labs.ts';
+import { test } from './new-go.ts';
 
-/**
- * Compiles the tests of the sharded service. Returns a function that runs one of them by its name,
- * with extra variables in the environment.
- */
-async function buildShardedTests(t: Test, src: string) {
-  const { program } = await buildCourseTests(findLab(join(src, 'shardkv')), buildFolder(t), '.');
+test('each Raft group of a correct lab is judged and recorded by itself', async (t) => {
+  const goTests = await buildShardedTestsOnce();
 
-  return async (name: string, env: Record<string, string> = {}) => {
-    const recording = join(scratchFolder(t), 'recording.jsonl.gz');
-    const job = { program, title: 'lab', test: name, servers: 0, seed: 2 };
+  // This Go test replaces all servers of gid 101 with ones that have empty disks.
+  const renewed = await goTests.run(t, 'TestGidAgain', { seed: 2, env: { PRINTS: '1' } });
 
-    // The run copies our environment as it starts.
-    Object.assign(process.env, env);
-    const running = runCourseTest(job, undefined, recording);
-    for (const variable of Object.keys(env)) delete process.env[variable];
-
-    const { judge } = await running;
-    const reportJson = JSON.stringify(summarizeStressRun(judge, () => ''));
-    return { judge, recording, eventsJson: readGzipped(recording), reportJson };
-  };
-}
-
-// The three runs are in one test because they share a slow build.
-test('prints, panics, and broken rules are reported by Raft group', skipUnlessNewGo, async (t) => {
-  const src = labWithServices(t);
-  cpSync(join(packageRoot, 'test/apps/stress/virtual/groups'), src, { recursive: true });
-  const runGoTest = await buildShardedTests(t, src);
-
-  // A correct lab. This Go test replaces all servers of gid 101 with ones that have empty disks.
-  const renewed = await runGoTest('TestGidAgain', { PRINTS: '1' });
-
+  const eventsJson = readGzipped(renewed.recording);
   // For each group: its name, what the judge found wrong, and whether it saw plenty of messages.
   t.deepEqual(
     renewed.judge.groups.map(({ header, finding, messages }) => [
@@ -64,59 +33,61 @@ test('prints, panics, and broken rules are reported by Raft group', skipUnlessNe
   // "TestGidAgain passed … Your Raft might have a bug even if no broken rule is found, because …
   // The judge can't see applyCh, the commands, or the contents of snapshots."
   t.match(
-    renewed.reportJson,
+    renewed.report,
     /TestGidAgain passed.*might have a bug even if no broken rule is found.*can't see applyCh/,
   );
   t.match(
-    renewed.eventsJson,
+    eventsJson,
     /"group":"gid 101 \(no. 2\)","node":"n3","text":"the service takes a snapshot/,
     'a print is recorded with its group',
   );
   t.notOk(
-    renewed.eventsJson.includes('"type":"Append"'),
+    eventsJson.includes('"type":"Append"'),
     "a client's call to the service is not recorded as a message",
   );
-  t.ok(
-    renewed.eventsJson.includes('"Command":"kvraft.Op"'),
-    'of a command, only the type is recorded',
-  );
+  t.ok(eventsJson.includes('"Command":"kvraft.Op"'), 'of a command, only the type is recorded');
+});
+
+test('a panic is reported with its server and its group', async (t) => {
+  const goTests = await buildShardedTestsOnce();
 
   // This Go test gives server 2 of the second group a nil map.
-  const panicked = await runGoTest('TestPanicInSecondGroup');
+  const { judge, report } = await goTests.run(t, 'TestPanicInSecondGroup', { seed: 2 });
 
-  // "Broken: The lab crashed" … ["n3, server 2 in gid 101","it happened here\n …"]
-  t.match(panicked.reportJson, /The lab crashed.*"n3, server 2 in gid 101","it happened here/);
-  t.equal(panicked.judge.header.group, 'gid 101');
+  // "Broken: The lab crashed … n3, server 2 in gid 101 it happened here …"
+  t.match(report, /The lab crashed.* n3, server 2 in gid 101 it happened here/);
+  t.equal(judge.header.group, 'gid 101');
+});
 
+test('a broken rule is reported with its group, also from the recording', async (t) => {
+  const goTests = await buildShardedTestsOnce();
   // With this bug, a server loses its log when it restarts.
-  const forgetful = await runGoTest('TestTwoGroups5A', { BUG: 'forgets-log' });
-  const replay = await runStress(t, [forgetful.recording]);
+  const env = { BUG: 'forgets-log' };
 
-  const heading = `Broken in ${forgetful.judge.header.group}: ${stressChecks.entriesAreKept.wrong}`;
-  t.ok(forgetful.reportJson.includes(heading), heading);
+  const { judge, recording, report } = await goTests.run(t, 'TestTwoGroups5A', { seed: 2, env });
+  const replay = runWarmStress(t, [recording]);
+
+  const heading = `Broken in ${judge.header.group}: ${stressChecks.entriesAreKept.wrong}`;
+  t.ok(report.includes(heading), heading);
   t.ok(replay.says.includes(heading), '`stress` finds the same in the recording');
   t.equal(replay.code, 1);
 });
 
-test(
-  "if the course's network was changed, its test still runs, but no group is judged",
-  skipUnlessNewGo,
-  async (t) => {
-    // To learn who talks to whom, we hook into the line `rn.connections[endname] = servername`.
-    // After this rename, that line is not found.
-    const src = labWithServices(t);
-    const network = join(src, 'labrpc/labrpc.go');
-    writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
-    const runGoTest = await buildShardedTests(t, src);
+test("if the course's network was changed, its test still runs, but no group is judged", async (t) => {
+  // To learn who talks to whom, we hook into the line `rn.connections[endname] = servername`.
+  // After this rename, that line is not found.
+  const src = copyLab(t, 'services');
+  const network = join(src, 'labrpc/labrpc.go');
+  writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
+  const goTests = await buildGoTestsOnce('changed-network', join(src, 'shardkv'));
 
-    const { reportJson, judge } = await runGoTest('TestTwoGroups5A');
+  const { report, judge } = await goTests.run(t, 'TestTwoGroups5A', { seed: 2 });
 
-    // "TestTwoGroups5A passed … None of the 13 message rules could be checked … The judge did not
-    // see any server start."
-    t.match(
-      reportJson,
-      /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
-    );
-    t.equal(judge.messages, 0);
-  },
-);
+  // "TestTwoGroups5A passed … None of the 13 message rules could be checked … The judge did not
+  // see any server start."
+  t.match(
+    report,
+    /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
+  );
+  t.equal(judge.messages, 0);
+});

@@ -1,78 +1,18 @@
 // When `stress` finds a broken rule in a lab (a student's Raft in Go), its proof must name the
-// lines of Go that are to blame. These tests use a copy of our test lab, in which the environment
-// variable BUG switches one bug on. The copy gets a few bugs that the original lacks.
+// lines of Go that are to blame. These tests use our test lab, in which the environment variable
+// BUG switches one bug on.
 
-import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'tape';
 import { formatTerminalSummary } from '../../../../apps/cli/common/log-files.ts';
-import { packageRoot } from '../../../../lib/files/root.ts';
-import { allFaults } from '../../../../apps/stress/faults.ts';
-import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { describeLabLines } from '../../../../apps/stress/report/format.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
-import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import {
-  replaceInFile,
-  testLabFolder,
-  recordingOf,
-  sharedFolder,
-  stressLab,
-  readGzipped,
-} from '../command.ts';
-import { skipUnlessNewGo } from './new-go.ts';
 import { stillActed } from '../../../phrases.ts';
+import { isNightly } from '../../../tiers.ts';
+import { scratchFolder, stressLab, testLabFolder } from '../command.ts';
+import { runScenario, sharedLab } from '../labs.ts';
+import { test } from './new-go.ts';
 
-const folder = sharedFolder('lines-');
-const raft = join(folder, 'lab/src/raft');
-cpSync(testLabFolder, join(folder, 'lab'), { recursive: true });
-cpSync(join(packageRoot, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
-
-/** Edits a file of the copy. In `becomes`, `$&` stands for the text that is replaced. */
-const patchLab = (file: string, at: string, becomes: string) =>
-  replaceInFile(join(raft, file), at, becomes);
-
-// The leader copies the entries for a request. With "alias", the request shares the log's memory
-// instead, and the sender waits for the lock before it calls, so the log can change meanwhile.
-patchLab(
-  'replication.go',
-  '\t// This bug only shows',
-  'if bug == "alias" { entries = rf.log[prev+1-rf.base:] }\n$&',
-);
-patchLab(
-  'replication.go',
-  'var reply AppendEntriesReply',
-  '$&; if bug == "alias" { rf.GetState() }',
-);
-
-// log[0] keeps the term of the last entry in the snapshot. With "edge", every compaction stores
-// the server's current term there. With "installed-edge", InstallSnapshot stores the leader's.
-patchLab(
-  'snapshot.go',
-  '\trf.log, rf.base, rf.snapshot =',
-  'if bug == "edge" { log[0].Term = rf.currentTerm }\n$&',
-);
-patchLab(
-  'snapshot.go',
-  '\t\trf.commit(args.Last',
-  'if bug == "installed-edge" { rf.log[0].Term = args.Term }\n$&',
-);
-
-// A vote lasts for its term. With "clears-vote", a follower forgets it at each RequestVote.
-patchLab(
-  'election.go',
-  '\tlastTerm :=',
-  'if bug == "clears-vote" && rf.role == follower {\nrf.votedFor = -1\n}\n$&',
-);
-
-// This is no bug: the course's skeleton sends RequestVote through a wrapper, so the copy does, too.
-patchLab('election.go', 'rf.peers[peer].Call("Raft.RequestVote", ', 'rf.sendRequestVote(peer, ');
-patchLab(
-  'election.go',
-  'func (rf *Raft) becomeLeader',
-  'func (rf *Raft) sendRequestVote(peer int, args *RequestVoteArgs, reply *RequestVoteReply) bool {\nreturn rf.peers[peer].Call("Raft.RequestVote", args, reply)\n}\n$&',
-);
+const raft = join(testLabFolder, 'src/raft');
 
 /** Returns a place such as `raft.go:12`: the first line with this code, or a line below it. */
 function findLine(file: string, code: string, { below = 0 } = {}) {
@@ -92,26 +32,21 @@ const entriesAccepted = `AppendEntries ran to its end at ${closingBrace}`;
 /** Matches a caveat such as "This result assumes that the service keeps only snapshots …". */
 const assumption = /assumes/;
 
-let program: Promise<string> | undefined;
-
 /**
  * Tries seeds until the bug leads to a proof that contains `phrase`, and returns the proof's text.
+ * With Go 1.26, `witnessSeed` is the first such seed, so only the nightly tier tries earlier ones.
  * As in `stress`, a seed runs first without a recording, and only a failing one runs again with it.
  * This also asserts that both runs fail alike, and that only the recorded run collects lines.
  */
-async function findProof(t, { bug, phrase }) {
-  mkdirSync(join(folder, 'build'), { recursive: true });
-  program ??= buildLabScenario(findLab(raft), join(folder, 'build'));
-  const scenario = { program: await program, title: 'lab' };
-  process.env.BUG = bug;
-  t.teardown(() => delete process.env.BUG);
+async function findProof(t, { bug, phrase, witnessSeed = 1 }) {
+  const recording = join(scratchFolder(t), 'recording.jsonl.gz');
 
-  for (let seed = 1; seed <= 200; seed++) {
-    const job = { scenario, plan: { seed, seconds: 15, nodes: 3, faults: allFaults } };
-    const unrecorded = (await runLabScenario(job)).judge.finding;
+  for (let seed = isNightly ? 1 : witnessSeed; seed <= 200; seed++) {
+    const plan = { seed, nodes: 3 };
+    const unrecorded = (await runScenario(plan, { BUG: bug })).finding;
     if (!unrecorded) continue;
 
-    const { judge } = await runLabScenario(job, undefined, join(folder, 'recording.jsonl.gz'));
+    const judge = await runScenario(plan, { BUG: bug }, recording);
     // The first section is the proof. Any link to a lesson in it reads "a lesson".
     const summary = summarizeStressRun(judge, () => 'a lesson').slice(0, 1);
     const proof = formatTerminalSummary({ summary }, 1000).replace(/\s+/g, ' ');
@@ -135,152 +70,106 @@ function assertIncludes(t, text: string, phrases: string[]) {
   for (const phrase of phrases) t.ok(text.includes(phrase), `${phrase} is in: ${text}`);
 }
 
-test(
-  'the proof of a lost entry names the lines that sent, answered, and cut the log',
-  skipUnlessNewGo,
-  async (t) => {
-    const refusal = findLine('replication.go', 'ConflictIndex = rf.last', { below: 1 });
-    const cut = findLine('raft.go', 'rf.log = rf.log[:');
-    const callerOfCut = findLine('replication.go', 'truncateAfter(prev)');
+test('the proof of a lost entry names the lines that sent, answered, and cut the log', async (t) => {
+  const refusal = findLine('replication.go', 'ConflictIndex = rf.last', { below: 1 });
+  const cut = findLine('raft.go', 'rf.log = rf.log[:');
+  const callerOfCut = findLine('replication.go', 'truncateAfter(prev)');
 
-    const proof = await findProof(t, {
-      bug: 'truncates-on-late-append',
-      phrase: "refuses although the request's term is current",
-    });
+  const proof = await findProof(t, {
+    bug: 'truncates-on-late-append',
+    witnessSeed: 2,
+    phrase: "refuses although the request's term is current",
+  });
 
-    assertIncludes(t, proof, [
-      entriesSent,
-      entriesAccepted,
-      `left by the return at ${refusal}`,
-      'cuts rf.log from length',
-      `at ${cut} in truncateAfter, from ${callerOfCut} in AppendEntries`,
-    ]);
-    t.doesNotMatch(proof, /snapshot|changed/, 'it blames no snapshot and no changed request');
-    t.doesNotMatch(proof, assumption);
-  },
-);
+  assertIncludes(t, proof, [
+    entriesSent,
+    entriesAccepted,
+    `left by the return at ${refusal}`,
+    'cuts rf.log from length',
+    `at ${cut} in truncateAfter, from ${callerOfCut} in AppendEntries`,
+  ]);
+  t.doesNotMatch(proof, /snapshot|changed/, 'it blames no snapshot and no changed request');
+  t.doesNotMatch(proof, assumption);
+});
 
-test(
-  'the proof of a second vote names the line that cleared the first',
-  skipUnlessNewGo,
-  async (t) => {
-    const proof = await findProof(t, { bug: 'clears-vote', phrase: 'voted twice' });
+test('the proof of a second vote names the line that cleared the first', async (t) => {
+  const proof = await findProof(t, { bug: 'clears-vote', phrase: 'voted twice' });
 
-    assertIncludes(t, proof, [
-      `changes its vote at ${findLine('election.go', 'rf.votedFor = -1')} in RequestVote`,
-      // This is the caller of the wrapper, which tells more than the wrapper's own line.
-      `sent at ${findLine('election.go', 'rf.sendRequestVote(')} in startElection`,
-    ]);
-  },
-);
+  assertIncludes(t, proof, [
+    `changes its vote at ${findLine('election.go', 'rf.votedFor = -1')} in RequestVote`,
+    // This is the caller of the wrapper, which tells more than the wrapper's own line.
+    `sent at ${findLine('election.go', 'rf.sendRequestVote(')} in startElection`,
+  ]);
+});
 
-test(
-  "a request that shares the log's memory is blamed on that slice, not on a stale leader",
-  skipUnlessNewGo,
-  async (t) => {
-    const proof = await findProof(t, { bug: 'alias', phrase: 'Only a leader sends entries' });
+test("a request that shares the log's memory is blamed on that slice, not on a stale leader", async (t) => {
+  const proof = await findProof(t, { bug: 'alias', phrase: 'Only a leader sends entries' });
 
-    assertIncludes(t, proof, [
-      'Broken: A request changed after it was made',
-      'had changed from term',
-      `Copy the entries at ${findLine('replication.go', 'entries = rf.log[')}`,
-    ]);
-    t.doesNotMatch(proof, /a lesson/, 'the bug is about Go, so it links to no lesson on Raft');
-    // The wrong diagnosis would be "… still acted as the leader of term …".
-    t.doesNotMatch(proof, stillActed);
-  },
-);
+  assertIncludes(t, proof, [
+    'Broken: A request changed after it was made',
+    'had changed from term',
+    `Copy the entries at ${findLine('replication.go', 'entries = rf.log[')}`,
+  ]);
+  t.doesNotMatch(proof, /a lesson/, 'the bug is about Go, so it links to no lesson on Raft');
+  // The wrong diagnosis would be "… still acted as the leader of term …".
+  t.doesNotMatch(proof, stillActed);
+});
 
-test(
-  "a wrong term for a snapshot's last entry is traced to the call of Snapshot",
-  skipUnlessNewGo,
-  async (t) => {
-    const endOfSnapshot = findLine('snapshot.go', 'rf.compact(index', { below: 2 });
+test("a wrong term for a snapshot's last entry is traced to the call of Snapshot", async (t) => {
+  const endOfSnapshot = findLine('snapshot.go', 'rf.compact(index', { below: 2 });
 
-    const proof = await findProof(t, { bug: 'edge', phrase: 'has called Snapshot' });
+  const proof = await findProof(t, { bug: 'edge', phrase: 'has called Snapshot' });
 
-    assertIncludes(t, proof, [`Snapshot ran to its end at ${endOfSnapshot}`]);
-    // "Entry 6 is the last entry in a snapshot on n3. … its service has called Snapshot(6), …
-    // term 5 is wrong for entry 6"
-    t.match(
-      proof,
-      /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
-    );
-  },
-);
+  assertIncludes(t, proof, [`Snapshot ran to its end at ${endOfSnapshot}`]);
+  // "Entry 6 is the last entry in a snapshot on n3. … its service has called Snapshot(6), …
+  // term 5 is wrong for entry 6"
+  t.match(
+    proof,
+    /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
+  );
+});
 
-test(
-  "a wrong term for an installed snapshot's last entry is traced to InstallSnapshot",
-  skipUnlessNewGo,
-  async (t) => {
-    const endOfHandler = findLine('snapshot.go', 'rf.commit(args.Last', { below: 2 });
+test("a wrong term for an installed snapshot's last entry is traced to InstallSnapshot", async (t) => {
+  const endOfHandler = findLine('snapshot.go', 'rf.commit(args.Last', { below: 2 });
 
-    const proof = await findProof(t, {
-      bug: 'installed-edge',
-      phrase: "reported that entry's term as",
-    });
+  const proof = await findProof(t, {
+    bug: 'installed-edge',
+    witnessSeed: 33,
+    phrase: "reported that entry's term as",
+  });
 
-    assertIncludes(t, proof, [
-      'this snapshot ends with entry',
-      `InstallSnapshot ran to its end at ${endOfHandler}`,
-    ]);
-  },
-);
+  assertIncludes(t, proof, [
+    'this snapshot ends with entry',
+    `InstallSnapshot ran to its end at ${endOfHandler}`,
+  ]);
+});
 
-test(
-  'a log that is not applied again after a restart is reported with an assumption',
-  skipUnlessNewGo,
-  async (t) => {
-    // With this bug, lastApplied survives a restart. That would be fine for some services.
-    const proof = await findProof(t, { bug: 'keepapplied', phrase: 'After a restart' });
+test('a log that is not applied again after a restart is reported with an assumption', async (t) => {
+  // With this bug, lastApplied survives a restart. That would be fine for some services.
+  const proof = await findProof(t, { bug: 'keepapplied', phrase: 'After a restart' });
 
-    assertIncludes(t, proof, ["replays Raft's log by itself"]);
-    t.match(proof, assumption);
-  },
-);
+  assertIncludes(t, proof, ["replays Raft's log by itself"]);
+  t.match(proof, assumption);
+});
 
-test(
-  'entries that are applied out of order are reported without an assumption',
-  skipUnlessNewGo,
-  async (t) => {
-    // With this bug, each entry is sent to applyCh by a goroutine of its own.
-    const proof = await findProof(t, {
-      bug: 'asyncapply',
-      phrase: 'Send each entry on applyCh exactly once',
-    });
+test('entries that are applied out of order are reported without an assumption', async (t) => {
+  // With this bug, each entry is sent to applyCh by a goroutine of its own.
+  const proof = await findProof(t, {
+    bug: 'asyncapply',
+    phrase: 'Send each entry on applyCh exactly once',
+  });
 
-    t.doesNotMatch(proof, assumption);
-  },
-);
+  t.doesNotMatch(proof, assumption);
+});
 
-test(
-  "with the course's tests, both the terminal and the page name the lines",
-  skipUnlessNewGo,
-  async (t) => {
-    const flags = '--tests Restarts --seed 1 --runs 10';
+test("with the course's tests, both the terminal and the page name the lines", async (t) => {
+  const lab = await sharedLab('raft', 'raft');
+  const flags = '--tests Restarts --seed 1';
 
-    const { says, cwd } = await stressLab(t, raft, flags, { BUG: 'truncates-on-late-append' });
+  const { says, cwd } = await stressLab(t, lab, flags, { BUG: 'truncates-on-late-append' });
 
-    const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
-    const phrases = [entriesSent, entriesAccepted, 'cuts rf.log'];
-    assertIncludes(t, says, phrases);
-    assertIncludes(t, page, phrases);
-  },
-);
-
-test(
-  'with --real-time, the recording has the lines of messages and snapshots',
-  skipUnlessNewGo,
-  async (t) => {
-    const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
-
-    const lines = readGzipped(recordingOf(run)).split('\n');
-    const events = lines.map((line) => JSON.parse(line || '{}'));
-    const places = new Set(events.map(({ code }) => describeLabLines(code)));
-    assertIncludes(t, [...places].join(), [
-      `sent at ${callLine} in sendEntries`,
-      entriesAccepted,
-      'Snapshot ran to its end',
-    ]);
-  },
-);
+  const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
+  const phrases = [entriesSent, entriesAccepted, 'cuts rf.log'];
+  assertIncludes(t, says, phrases);
+  assertIncludes(t, page, phrases);
+});

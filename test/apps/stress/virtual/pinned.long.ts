@@ -3,18 +3,15 @@
 // digest (see digest.ts) with a pinned one. Never change these digests: change the code back.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'tape';
 import type { Test } from 'tape';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { parseFaultList } from '../../../../apps/stress/faults.ts';
-import { findLab } from '../../../../apps/stress/lab/find.ts';
-import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
-import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { testLabFolder, recordingOf, scratchFolder, stressLab } from '../command.ts';
+import { scratchFolder } from '../command.ts';
+import { buildGoTestsOnce, runScenario, sharedLab } from '../labs.ts';
 import { digestOf } from './digest.ts';
-import { skipUnlessNewGo } from './new-go.ts';
+import { test } from './new-go.ts';
 
 const release = '41a1adc4';
 
@@ -98,52 +95,34 @@ function createDigestAssertion(t: Test) {
   };
 }
 
-/** Go code that adds a fault named "new" to our scenario, as a later version might. */
-const newFault = `package scenario
-func init() { addedSituations = append(addedSituations, situation{[]string{"new"}, (*run).storm}) }`;
-
-test(
-  'the pinned runs of our scenario stay the same, even in a build with an added fault',
-  skipUnlessNewGo,
-  async (t) => {
-    // The build copies our Go code into this folder, and compiles the extra file along with it.
-    const build = scratchFolder(t);
-    mkdirSync(join(build, 'adapter/virtual/scenario'), { recursive: true });
-    writeFileSync(join(build, 'adapter/virtual/scenario/new-fault.go'), newFault);
-    const scenario = { program: await buildLabScenario(findLab(testLabFolder), build), title: '' };
-    const assertDigest = createDigestAssertion(t);
-    const recording = join(scratchFolder(t), 'recording.jsonl.gz');
-
-    for (const [seed, nodes, faults, pinned] of pinnedScenarioRuns) {
-      const plan = { seed, nodes, seconds, faults: parseFaultList(faults) };
-      await runLabScenario({ scenario, plan }, undefined, recording);
-
-      const flags = `--seed ${seed} --nodes ${nodes} --seconds ${seconds} --faults ${faults}`;
-      assertDigest(recording, pinned, flags);
-    }
-
-    // Make sure that the build really has the added fault.
-    async function runWithFaults(faults) {
-      const plan = { seed: 1, nodes: 3, seconds: 3, faults };
-      await runLabScenario({ scenario, plan }, undefined, recording);
-      return digestOf(recording);
-    }
-    const digestWithNewFault = await runWithFaults(['new']);
-    const digestWithoutFaults = await runWithFaults([]);
-    t.notEqual(digestWithNewFault, digestWithoutFaults, 'the new fault changes a run that has it');
-  },
-);
-
-test("the pinned runs of the course's tests stay the same", skipUnlessNewGo, async (t) => {
+test('the pinned runs of our scenario stay the same, even in a build with an added fault', async (t) => {
   const assertDigest = createDigestAssertion(t);
-  const lab = scratchFolder(t);
-  cpSync(testLabFolder, lab, { recursive: true });
-  cpSync(join(packageRoot, 'test/apps/stress/tester'), join(lab, 'src'), { recursive: true });
+  const recording = join(scratchFolder(t), 'recording.jsonl.gz');
+
+  for (const [seed, nodes, faults, pinned] of pinnedScenarioRuns) {
+    await runScenario({ seed, nodes, seconds, faults: parseFaultList(faults) }, {}, recording);
+
+    const flags = `--seed ${seed} --nodes ${nodes} --seconds ${seconds} --faults ${faults}`;
+    assertDigest(recording, pinned, flags);
+  }
+
+  // Make sure that the build really has the fault that ../labs.ts adds.
+  async function runWithFaults(faults) {
+    await runScenario({ nodes: 3, seconds: 3, faults }, {}, recording);
+    return digestOf(recording);
+  }
+  const digestWithNewFault = await runWithFaults(['new']);
+  const digestWithoutFaults = await runWithFaults([]);
+  t.notEqual(digestWithNewFault, digestWithoutFaults, 'the new fault changes a run that has it');
+});
+
+test("the pinned runs of the course's tests stay the same", async (t) => {
+  const assertDigest = createDigestAssertion(t);
+  const goTests = await buildGoTestsOnce('raft', await sharedLab('raft', 'raft'));
 
   for (const { seed, name, pinned } of pinnedCourseTests) {
-    const flags = `--tests ${name} --seed ${seed}`;
-    const run = await stressLab(t, join(lab, 'src/raft'), flags);
+    const { recording } = await goTests.run(t, name, { seed });
 
-    assertDigest(recordingOf(run), pinned, flags);
+    assertDigest(recording, pinned, `--tests ${name} --seed ${seed}`);
   }
 });

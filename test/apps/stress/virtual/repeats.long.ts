@@ -7,17 +7,18 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import test from 'tape';
 import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
+import { isNightly } from '../../../tiers.ts';
 import { buildFolder, testLabFolder, scratchFolder } from '../command.ts';
-import { skipUnlessNewGo } from './new-go.ts';
+import { buildScenarioOnce } from '../labs.ts';
+import { test } from './new-go.ts';
 
 // Set these variables to try another lab, or longer runs.
 const labFolder = process.env.REPEAT_LAB ?? testLabFolder;
-const seconds = process.env.REPEAT_SECONDS ?? '20';
+const seconds = process.env.REPEAT_SECONDS ?? (isNightly ? '20' : '8');
 
 /** A debug log such as students write, with a lock, a map, the time, and much garbage. */
 const debugLog = `
@@ -79,38 +80,37 @@ async function runAndHash(program: string, env = {}) {
   return hashEvents(events.trimEnd().split('\n'));
 }
 
-test(
-  'ten simultaneous runs of one seed have the same events, with and without prints',
-  skipUnlessNewGo,
-  async (t) => {
-    const quietProgram = await buildLabScenario(findLab(labFolder), buildFolder(t));
-    const copy = scratchFolder(t);
-    cpSync(labFolder, copy, { recursive: true });
-    addPrints(findLab(copy).raft);
-    const printingProgram = await buildLabScenario(findLab(copy), buildFolder(t));
+test('simultaneous runs of one seed have the same events, with and without prints', async (t) => {
+  const quietProgram =
+    labFolder === testLabFolder
+      ? await buildScenarioOnce()
+      : await buildLabScenario(findLab(labFolder), buildFolder(t));
+  const copy = scratchFolder(t);
+  cpSync(labFolder, copy, { recursive: true });
+  addPrints(findLab(copy).raft);
+  const printingProgram = await buildLabScenario(findLab(copy), buildFolder(t));
 
-    const reference = await runAndHash(quietProgram);
-    const otherSeed = await runAndHash(quietProgram, { RAFT_SEED: '8' });
+  const reference = await runAndHash(quietProgram);
+  const otherSeed = await runAndHash(quietProgram, { RAFT_SEED: '8' });
 
-    t.ok(reference.eventCount > 1000, 'the run is long enough to mean something');
-    t.notEqual(otherSeed.hash, reference.hash, 'another seed gives another run');
+  t.ok(reference.eventCount > 1000, 'the run is long enough to mean something');
+  t.notEqual(otherSeed.hash, reference.hash, 'another seed gives another run');
 
-    // There are more runs than cores, to keep the machine busy. They cover all four combinations
-    // of a quiet or printing lab with a recorded or unrecorded run.
-    const runCount = Math.max(10, availableParallelism() + 2);
-    const recordedRunEnv = { RAFT_PRINTS: '1', RAFT_FLUSH: '1' };
-    const runs = await Promise.all(
-      Array.from({ length: runCount }, (_, index) => {
-        const program = index % 3 === 0 ? quietProgram : printingProgram;
-        return runAndHash(program, index % 2 === 0 ? recordedRunEnv : {});
-      }),
-    );
+  // There are more runs than cores, to keep the machine busy. They cover all four combinations
+  // of a quiet or printing lab with a recorded or unrecorded run.
+  const runCount = Math.max(isNightly ? 10 : 4, availableParallelism() + 2);
+  const recordedRunEnv = { RAFT_PRINTS: '1', RAFT_FLUSH: '1' };
+  const runs = await Promise.all(
+    Array.from({ length: runCount }, (_, index) => {
+      const program = index % 3 === 0 ? quietProgram : printingProgram;
+      return runAndHash(program, index % 2 === 0 ? recordedRunEnv : {});
+    }),
+  );
 
-    t.ok(
-      runs.some(({ printCount }) => printCount > 1000),
-      'the added prints really happen',
-    );
-    const distinctHashes = [...new Set(runs.map(({ hash }) => hash))];
-    t.deepEqual(distinctHashes, [reference.hash]);
-  },
-);
+  t.ok(
+    runs.some(({ printCount }) => printCount > 1000),
+    'the added prints really happen',
+  );
+  const distinctHashes = [...new Set(runs.map(({ hash }) => hash))];
+  t.deepEqual(distinctHashes, [reference.hash]);
+});

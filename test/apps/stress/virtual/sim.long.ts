@@ -5,7 +5,6 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import test from 'tape';
 import { packageRoot } from '../../../../lib/files/root.ts';
 import { copyLab, virtualTimeImports } from '../../../../apps/stress/lab/copy.ts';
 import { compileLab } from '../../../../apps/stress/lab/go.ts';
@@ -13,18 +12,15 @@ import {
   goRuntimeEnvironment,
   prepareVirtualToolchain,
 } from '../../../../apps/stress/virtual/toolchain.ts';
-import { skipUnlessNewGo } from './new-go.ts';
-import { sharedFolder } from '../command.ts';
+import { test } from './new-go.ts';
+import { buildProgramOnce } from '../labs.ts';
 
 // The probes take the place of a student's Raft package.
 const probeFolder = join(packageRoot, 'test/apps/stress/virtual/probe');
 const lab = { raft: probeFolder, goMod: undefined, module: undefined, others: [] };
 
-// The space in the name checks that the build copes with one.
-const folder = sharedFolder('a probe-');
-
 /** Builds a program that runs the probe that its first argument names. */
-async function buildProbes() {
+async function buildProbes(folder: string) {
   const { versions, flags } = await prepareVirtualToolchain(lab, folder);
   // Go 1.15 is the oldest language that a lab's go.mod asks for.
   const importPath = copyLab(lab, folder, 15, virtualTimeImports(''));
@@ -37,11 +33,9 @@ func main() { probe.Probes[os.Args[1]](); sim.End("done", "") }`,
   return compileLab(lab, folder, versions, flags);
 }
 
-let program: Promise<string> | undefined;
-
 async function runProbe(probe: string, env = {}) {
-  program ??= buildProbes();
-  const { output, stdout, stderr, status } = spawnSync(await program, [probe], {
+  const program = await buildProgramOnce('probes', buildProbes);
+  const { output, stdout, stderr, status } = spawnSync(program, [probe], {
     env: { ...goRuntimeEnvironment, RAFT_SEED: '1', ...env },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     encoding: 'utf8',
@@ -53,33 +47,29 @@ async function runProbe(probe: string, env = {}) {
   return { events: lines.map((line) => JSON.parse(line)), stdout, stderr, status };
 }
 
-test(
-  "with RAFT_PRINTS, a server's prints become events, and without it, they are dropped",
-  skipUnlessNewGo,
-  async (t) => {
-    const { events, stdout } = await runProbe('prints', { RAFT_PRINTS: '1' });
-    const quiet = await runProbe('prints');
+test("with RAFT_PRINTS, a server's prints become events, and without it, they are dropped", async (t) => {
+  const { events, stdout } = await runProbe('prints', { RAFT_PRINTS: '1' });
+  const quiet = await runProbe('prints');
 
-    const prints = events.slice(0, -1);
-    t.deepEqual(
-      prints.map(({ ms, node, text }) => [Math.round(ms), node, text]),
-      [
-        // n2 prints with package log, and with the built-in println in a new goroutine.
-        [0, 'n2', 'log'],
-        [0, 'n2', 'println 2'],
-        // n1 finishes a line after a second's sleep, and sets a timer that prints an hour later.
-        [1000, 'n1', 'in two parts'],
-        [3_601_000, 'n1', 'from a "timer"'],
-      ],
-    );
-    t.equal(stdout, 'of no server\n', 'a print outside of any server goes to stdout');
+  const prints = events.slice(0, -1);
+  t.deepEqual(
+    prints.map(({ ms, node, text }) => [Math.round(ms), node, text]),
+    [
+      // n2 prints with package log, and with the built-in println in a new goroutine.
+      [0, 'n2', 'log'],
+      [0, 'n2', 'println 2'],
+      // n1 finishes a line after a second's sleep, and sets a timer that prints an hour later.
+      [1000, 'n1', 'in two parts'],
+      [3_601_000, 'n1', 'from a "timer"'],
+    ],
+  );
+  t.equal(stdout, 'of no server\n', 'a print outside of any server goes to stdout');
 
-    const endEvent = events.at(-1);
-    t.deepEqual([quiet.events, quiet.stderr], [[endEvent], ''], 'the quiet run has no prints');
-  },
-);
+  const endEvent = events.at(-1);
+  t.deepEqual([quiet.events, quiet.stderr], [[endEvent], ''], 'the quiet run has no prints');
+});
 
-test('a flood of prints is cut short, and later prints still show', skipUnlessNewGo, async (t) => {
+test('a flood of prints is cut short, and later prints still show', async (t) => {
   // The probe prints 900 MB at once, and one more line a second later.
   const { events } = await runProbe('flood', { RAFT_PRINTS: '1' });
 
@@ -89,20 +79,16 @@ test('a flood of prints is cut short, and later prints still show', skipUnlessNe
   t.equal(laterPrint.text, 'later');
 });
 
-test(
-  'a server does nothing while it is paused, or once it is stopped',
-  skipUnlessNewGo,
-  async (t) => {
-    // The server ticks once a second. It is paused from 2.5 s to 5 s, and stopped at 7.5 s. The
-    // end event comes at 10 s.
-    const { events } = await runProbe('lives');
+test('a server does nothing while it is paused, or once it is stopped', async (t) => {
+  // The server ticks once a second. It is paused from 2.5 s to 5 s, and stopped at 7.5 s. The
+  // end event comes at 10 s.
+  const { events } = await runProbe('lives');
 
-    const times = events.map(({ ms }) => Math.round(ms));
-    t.deepEqual(times, [0, 1000, 2000, 5000, 6000, 7000, 10_000]);
-  },
-);
+  const times = events.map(({ ms }) => Math.round(ms));
+  t.deepEqual(times, [0, 1000, 2000, 5000, 6000, 7000, 10_000]);
+});
 
-test('a recorded message has the fields that gob would send', skipUnlessNewGo, async (t) => {
+test('a recorded message has the fields that gob would send', async (t) => {
   const { events } = await runProbe('json');
 
   // The probe's struct also has an unexported field, which must be missing here.
@@ -120,67 +106,55 @@ test('a recorded message has the fields that gob would send', skipUnlessNewGo, a
   });
 });
 
-test(
-  "some seeds stall a Lock, but only the outermost of a server's own locks",
-  skipUnlessNewGo,
-  async (t) => {
-    // A stall is a random delay of up to 150 ms before a Lock, to expose races. For each kind of
-    // Lock, the probe records the longest time that it took, in milliseconds.
-    const runs = [];
-    for (let seed = 1; seed <= 40; seed++) {
-      const { events } = await runProbe('stalls', { RAFT_SEED: `${seed}` });
-      runs.push(events[0].Ms);
-    }
+test("some seeds stall a Lock, but only the outermost of a server's own locks", async (t) => {
+  // A stall is a random delay of up to 150 ms before a Lock, to expose races. For each kind of
+  // Lock, the probe records the longest time that it took, in milliseconds.
+  const runs = [];
+  for (let seed = 1; seed <= 40; seed++) {
+    const { events } = await runProbe('stalls', { RAFT_SEED: `${seed}` });
+    runs.push(events[0].Ms);
+  }
 
-    t.ok(
-      runs.some(({ outer }) => outer > 100),
-      'some seeds stall the outer Lock for long',
-    );
-    t.ok(
-      runs.some(({ outer }) => outer < 1),
-      'some seeds never stall it',
-    );
-    t.ok(
-      runs.every(({ outer }) => outer > 0 && outer < 151),
-      'it always takes some time, but at most the longest stall',
-    );
-    t.ok(
-      runs.every(({ inner, off, global }) => inner < 1 && off < 1 && global === 0),
-      'there is no stall inside another lock or with stalls off, and a global lock takes no time',
-    );
-  },
-);
+  t.ok(
+    runs.some(({ outer }) => outer > 100),
+    'some seeds stall the outer Lock for long',
+  );
+  t.ok(
+    runs.some(({ outer }) => outer < 1),
+    'some seeds never stall it',
+  );
+  t.ok(
+    runs.every(({ outer }) => outer > 0 && outer < 151),
+    'it always takes some time, but at most the longest stall',
+  );
+  t.ok(
+    runs.every(({ inner, off, global }) => inner < 1 && off < 1 && global === 0),
+    'there is no stall inside another lock or with stalls off, and a global lock takes no time',
+  );
+});
 
-test('virtual time passes while a goroutine polls without sleeping', skipUnlessNewGo, async (t) => {
+test('virtual time passes while a goroutine polls without sleeping', async (t) => {
   // The probe has three busy loops, each of which waits for one more second to pass.
   const { events } = await runProbe('polls');
 
   t.equal(Math.round(events[0].ms), 3000);
 });
 
-test(
-  'a gigabyte of garbage is collected, including what killed servers held',
-  skipUnlessNewGo,
-  async (t) => {
-    const { events } = await runProbe('garbage');
+test('a gigabyte of garbage is collected, including what killed servers held', async (t) => {
+  const { events } = await runProbe('garbage');
 
-    t.ok(events[0].megabytes < 100, 'the program has taken less than 100 MiB from the system');
-  },
-);
+  t.ok(events[0].megabytes < 100, 'the program has taken less than 100 MiB from the system');
+});
 
-test(
-  'a channel stays intact after killed servers have waited on it',
-  skipUnlessNewGo,
-  async (t) => {
-    // 100 servers are killed while they wait to receive. After much garbage is collected, the probe
-    // counts the sends that find a receiver. The channel's queue must still have all of them.
-    const { events } = await runProbe('waiters');
+test('a channel stays intact after killed servers have waited on it', async (t) => {
+  // 100 servers are killed while they wait to receive. After much garbage is collected, the probe
+  // counts the sends that find a receiver. The channel's queue must still have all of them.
+  const { events } = await runProbe('waiters');
 
-    t.equal(events[0]?.count, 100);
-  },
-);
+  t.equal(events[0]?.count, 100);
+});
 
-test("a panic and log.Fatal name the student's own line", skipUnlessNewGo, async (t) => {
+test("a panic and log.Fatal name the student's own line", async (t) => {
   const file = join(probeFolder, 'probe.go');
   const lines = readFileSync(file, 'utf8').split('\n');
   const messageByProbe = { fatal: 'last words', panic: 'out of luck' };
@@ -195,7 +169,7 @@ test("a panic and log.Fatal name the student's own line", skipUnlessNewGo, async
   }
 });
 
-test('an event that is recorded just before os.Exit is not lost', skipUnlessNewGo, async (t) => {
+test('an event that is recorded just before os.Exit is not lost', async (t) => {
   // The probe records the event "before", and then calls log.Fatal, which exits with status 1.
   const { events, status } = await runProbe('fatal');
 

@@ -5,7 +5,6 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import test from 'tape';
 import type { Test } from 'tape';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { writeGoRuntimePatch } from '../../../../apps/stress/virtual/patch.ts';
@@ -14,7 +13,7 @@ import {
   prepareVirtualToolchain,
 } from '../../../../apps/stress/virtual/toolchain.ts';
 import { replaceInFile, testLabFolder, scratchFolder } from '../command.ts';
-import { skipUnlessNewGo } from './new-go.ts';
+import { test } from './new-go.ts';
 
 /** The folder of the installed Go, whose runtime the patch fits. */
 const findRealGoRoot = () => execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
@@ -70,7 +69,7 @@ test('a Go before 1.22 is refused', async (t) => {
   t.match(refusal, /^Virtual time needs .*1\.22 or later.* Go 1\.21\.$/);
 });
 
-test("a Go without the runtime's source is refused", skipUnlessNewGo, async (t) => {
+test("a Go without the runtime's source is refused", async (t) => {
   const emptyFolder = scratchFolder(t);
 
   const refusal = await findRefusal(t, { goRoot: emptyFolder });
@@ -80,26 +79,22 @@ test("a Go without the runtime's source is refused", skipUnlessNewGo, async (t) 
   t.match(refusal, /^Virtual time needs a patch .*runtime2\.go has unexpected contents\.$/);
 });
 
-test(
-  'a Go whose runtime lacks a line that the patch needs is refused',
-  skipUnlessNewGo,
-  async (t) => {
-    // Copy the first files that are patched. In proc.go, the patch looks for `newg.startpc =`.
-    const goRoot = scratchFolder(t);
-    mkdirSync(join(goRoot, 'src/runtime'), { recursive: true });
-    for (const file of ['runtime2.go', 'proc.go']) {
-      cpSync(join(findRealGoRoot(), 'src/runtime', file), join(goRoot, 'src/runtime', file));
-    }
-    replaceInFile(join(goRoot, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
+test('a Go whose runtime lacks a line that the patch needs is refused', async (t) => {
+  // Copy the first files that are patched. In proc.go, the patch looks for `newg.startpc =`.
+  const goRoot = scratchFolder(t);
+  mkdirSync(join(goRoot, 'src/runtime'), { recursive: true });
+  for (const file of ['runtime2.go', 'proc.go']) {
+    cpSync(join(findRealGoRoot(), 'src/runtime', file), join(goRoot, 'src/runtime', file));
+  }
+  replaceInFile(join(goRoot, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
 
-    const refusal = await findRefusal(t, { goRoot });
+  const refusal = await findRefusal(t, { goRoot });
 
-    // "Virtual time needs a patch … Go's file runtime/proc.go has unexpected contents."
-    t.match(refusal, /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/);
-  },
-);
+  // "Virtual time needs a patch … Go's file runtime/proc.go has unexpected contents."
+  t.match(refusal, /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/);
+});
 
-test("the patch fits Go 1.28's way to start a goroutine", skipUnlessNewGo, (t) => {
+test("the patch fits Go 1.28's way to start a goroutine", (t) => {
   const goRoot = scratchFolder(t);
   for (const folder of ['encoding/gob', 'math/rand', 'os', 'runtime', 'time']) {
     const source = join(findRealGoRoot(), 'src', folder);
@@ -115,43 +110,31 @@ test("the patch fits Go 1.28's way to start a goroutine", skipUnlessNewGo, (t) =
   t.end();
 });
 
-test(
-  "if the patched runtime doesn't compile, the refusal has the first error",
-  skipUnlessNewGo,
-  async (t) => {
-    const refusal = await findRefusal(t, { goRoot: findRealGoRoot() });
+test("if the patched runtime doesn't compile, the refusal has the first error", async (t) => {
+  const refusal = await findRefusal(t, { goRoot: findRealGoRoot() });
 
-    // "Virtual time needs a patch … does not work with Go 1.30: undefined: g."
-    t.match(refusal, /^Virtual time needs a patch .*Go 1\.30: undefined: g\.$/);
-  },
-);
+  // "Virtual time needs a patch … does not work with Go 1.30: undefined: g."
+  t.match(refusal, /^Virtual time needs a patch .*Go 1\.30: undefined: g\.$/);
+});
 
-test(
-  "a Go is accepted if the check's output depends on the seed alone",
-  skipUnlessNewGo,
-  async (t) => {
-    const refusal = await findRefusal(t, { goRoot: findRealGoRoot(), check: 'echo $RAFT_SEED' });
+test("a Go is accepted if the check's output depends on the seed alone", async (t) => {
+  const refusal = await findRefusal(t, { goRoot: findRealGoRoot(), check: 'echo $RAFT_SEED' });
 
-    t.equal(refusal, 'none');
-  },
-);
+  t.equal(refusal, 'none');
+});
 
-test(
-  "a Go is refused if the check fails, or the seed doesn't decide its output",
-  skipUnlessNewGo,
-  async (t) => {
-    const goRoot = findRealGoRoot();
-    const badChecks = {
-      'the output differs in each process': 'echo $$',
-      'the output ignores the seed': 'echo same',
-      'the output depends on whether the program prints': 'echo $RAFT_SEED$CHECK_PRINTS',
-      'the output is right, but the program fails': 'echo $RAFT_SEED; exit 2',
-    };
+test("a Go is refused if the check fails, or the seed doesn't decide its output", async (t) => {
+  const goRoot = findRealGoRoot();
+  const badChecks = {
+    'the output differs in each process': 'echo $$',
+    'the output ignores the seed': 'echo same',
+    'the output depends on whether the program prints': 'echo $RAFT_SEED$CHECK_PRINTS',
+    'the output is right, but the program fails': 'echo $RAFT_SEED; exit 2',
+  };
 
-    for (const [flaw, check] of Object.entries(badChecks)) {
-      const refusal = await findRefusal(t, { goRoot, check });
+  for (const [flaw, check] of Object.entries(badChecks)) {
+    const refusal = await findRefusal(t, { goRoot, check });
 
-      t.match(refusal, /the same seed does not always produce the same run\.$/, flaw);
-    }
-  },
-);
+    t.match(refusal, /the same seed does not always produce the same run\.$/, flaw);
+  }
+});

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../../../lib/files/root.ts';
 import { stressChecks } from '../../../../../apps/stress/judge/checks.ts';
-import { runStress, scratchFolder, readGzipped } from '../../command.ts';
+import { runWarmStress, scratchFolder, readGzipped } from '../../command.ts';
 import type { TimedScript } from './timed-script.ts';
 import { scriptWithLeader, repeatRounds } from './timed-script.ts';
 import { longTest } from '../../../../tiers.ts';
@@ -32,7 +32,7 @@ const briefRecording = join(packageRoot, 'test/apps/stress/cases/stuck-backoff.j
 longTest(
   '200 ms of refusals prove nothing, because the leader may still be handling the first',
   async (t) => {
-    const { code, says } = await runStress(t, [briefRecording, '--out', scratchFolder(t)]);
+    const { code, says } = runWarmStress(t, [briefRecording, '--out', scratchFolder(t)]);
 
     // With neither a broken rule nor an answer to a client, the run has no verdict.
     t.equal(code, 2, says);
@@ -51,7 +51,7 @@ longTest(
     const file = join(scratchFolder(t), 'slower.jsonl');
     writeFileSync(file, slowedDown);
 
-    const { code, says } = await runStress(t, [file, '--out', scratchFolder(t)]);
+    const { code, says } = runWarmStress(t, [file, '--out', scratchFolder(t)]);
 
     t.equal(code, 1);
     // "A leader kept repeating a request that was refused … In term 3, n1 sent prevLogIndex 2 to …

@@ -1,4 +1,4 @@
-// The test of the sharded service for our tiny tester.
+// Tests of the sharded service for our tiny tester.
 
 package shardkv
 
@@ -9,4 +9,11 @@ func TestTwoGroups5A(t *testing.T) {
 	defer cfg.Cleanup()
 	cfg.Net.LosesReplies = true
 	cfg.CheckAppends(makeClerk, "a", "b", "c")
+}
+
+func TestHistory5B(t *testing.T) {
+	cfg, makeClerk := MakeTest(t)
+	defer cfg.Cleanup()
+	cfg.CheckAppends(makeClerk, "a")
+	cfg.CheckHistory()
 }

@@ -19,6 +19,9 @@ func (rf *Raft) RequestVote(args *RequestVoteArgs, reply *RequestVoteReply) {
 	if bug == "refusal-resets-timer" {
 		rf.resetElectionTimer()
 	}
+	if bug == "clears-vote" && rf.role == follower {
+		rf.votedFor = -1
+	}
 	lastTerm := rf.termAt(rf.lastIndex())
 	isFree := rf.votedFor == nobody || rf.votedFor == args.CandidateId || bug == "votes-twice"
 	isUpToDate := args.LastLogTerm > lastTerm ||
@@ -54,7 +57,7 @@ func (rf *Raft) startElection() {
 		}
 		go func(peer int) {
 			var reply RequestVoteReply
-			if !rf.peers[peer].Call("Raft.RequestVote", &args, &reply) {
+			if !rf.sendRequestVote(peer, &args, &reply) {
 				return
 			}
 			rf.mu.Lock()
@@ -65,6 +68,11 @@ func (rf *Raft) startElection() {
 			}
 		}(peer)
 	}
+}
+
+// The course's skeleton has this wrapper.
+func (rf *Raft) sendRequestVote(peer int, args *RequestVoteArgs, reply *RequestVoteReply) bool {
+	return rf.peers[peer].Call("Raft.RequestVote", args, reply)
 }
 
 func (rf *Raft) becomeLeader() {

@@ -103,6 +103,10 @@ func (rf *Raft) replicate(peer int) {
 		return
 	}
 	entries := append([]Entry{}, rf.log[prev+1-rf.base:]...)
+	// The request shares the log's memory, and sendEntries gives the log time to change.
+	if bug == "alias" {
+		entries = rf.log[prev+1-rf.base:]
+	}
 	// This bug only shows if a request ends before the follower's log does, so some carry no entries.
 	if bug == "followercommit" && rand.Intn(2) == 0 {
 		entries = nil
@@ -112,6 +116,9 @@ func (rf *Raft) replicate(peer int) {
 
 func (rf *Raft) sendEntries(peer int, args AppendEntriesArgs) {
 	var reply AppendEntriesReply
+	if bug == "alias" {
+		rf.GetState()
+	}
 	if !rf.peers[peer].Call("Raft.AppendEntries", &args, &reply) {
 		return
 	}

@@ -31,6 +31,9 @@ func (rf *Raft) InstallSnapshot(args *InstallSnapshotArgs, reply *InstallSnapsho
 	rf.resetElectionTimer()
 	if args.LastIncludedIndex > rf.commitIndex {
 		rf.compact(args.LastIncludedIndex, args.LastIncludedTerm, args.Data)
+		if bug == "installed-edge" {
+			rf.log[0].Term = args.Term
+		}
 		rf.commit(args.LastIncludedIndex)
 	}
 }
@@ -39,6 +42,9 @@ func (rf *Raft) compact(index, term int, snapshot []byte) {
 	log := []Entry{{Term: term}}
 	if index <= rf.lastIndex() && (rf.termAt(index) == term || bug == "keeps-conflicting-tail") {
 		log = append(log, rf.log[index+1-rf.base:]...)
+	}
+	if bug == "edge" {
+		log[0].Term = rf.currentTerm
 	}
 	rf.log, rf.base, rf.snapshot = log, index, snapshot
 	rf.persist()
