@@ -7,8 +7,10 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
+import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
-import { withCluster } from './clusters.ts';
+import { isNightly } from '../../tiers.ts';
+import { port, prepareProcesses, withCluster } from './clusters.ts';
 import { createEmptyFolder } from './folders.ts';
 
 const pythonCommand = `python3 "${join(packageRoot, 'test/plain/raft.py')}"`;
@@ -22,13 +24,14 @@ function runCli(...args: string[]) {
 }
 
 const nodes = [
-  {
-    language: 'TypeScript',
-    flags: ['--node', join(packageRoot, 'test/plain/figure-2.ts')],
-    options: slow,
-  },
   { language: 'Python', flags: ['--exec', pythonCommand], options: { ...slow, ...needsPython } },
 ];
+
+// In CI, test/apps/cli/database/student-raft.long.ts takes a node in TypeScript through such steps.
+if (isNightly) {
+  const flags = ['--node', join(packageRoot, 'test/plain/figure-2.ts')];
+  nodes.push({ language: 'TypeScript', flags, options: slow });
+}
 
 for (const { language, flags, options } of nodes) {
   test(
@@ -126,13 +129,16 @@ test('a program and its children end with their node', { ...slow, ...needsPython
   const data = createEmptyFolder(t);
   const pidFile = join(data, 'pids');
   writeFileSync(pidFile, '');
-  // Each program starts a `sleep`, and records that child's ID and its own. Unlike Python, `sleep`
+  // The program starts a `sleep`, and records that child's ID and its own. Unlike Python, `sleep`
   // does not end when its input closes.
   const command = `sleep 300 & echo $! $$ >> "${pidFile}"; exec ${pythonCommand}`;
 
-  await withCluster(data, ['--exec', command], (_, client) => client.set('x', '1'));
+  const processes = prepareProcesses(createClusterConfig(1, port), data, ['--exec', command]);
+  processes.start('A');
+  await processes.waitUntilResponding('A');
+  await processes.stop();
 
-  // The cluster has stopped. The processes get up to five seconds to end.
+  // The processes get up to five seconds to end.
   const pids = readFileSync(pidFile, 'utf8').trim().split(/\s+/).join(',');
   for (let count = 0; count < 100 && isAnyRunning(pids); count++) await setTimeout(50);
   t.notOk(isAnyRunning(pids), pids);

@@ -38,11 +38,11 @@ const put = (path: string, body: string) => ask(path, { method: 'PUT', body });
 /** Sends an administrative request, such as a change of the voters. */
 const administer = (body: string, headers = {}) => ask('', { method: 'POST', body, headers });
 
-/** Asks each node for the key x until one redirects to another node. Returns where to. */
-async function findRedirect(): Promise<string> {
+/** Sends each node a request for the key x until one redirects to another node. Returns where to. */
+async function findRedirect(request: RequestInit): Promise<string> {
   for (;;) {
     for (const url of urls) {
-      const location = await fetch(`${url}x`, { redirect: 'manual' })
+      const location = await fetch(`${url}x`, { ...request, redirect: 'manual' })
         .then(({ headers }) => headers.get('location'))
         .catch(() => null);
       if (location !== null && !location.startsWith(url)) return location;
@@ -77,9 +77,11 @@ test('a real cluster keeps what it has acknowledged', { timeout: 120_000 }, asyn
     t.deepEqual(read, [200, 'a = b?']);
 
     // A follower redirects to the same key at another node.
-    const location = await findRedirect();
-    const withoutKey = location.slice(0, -'x'.length);
-    t.ok(urls.includes(withoutKey), `a follower sends clients to ${location}`);
+    for (const request of [{ method: 'GET' }, { method: 'PUT', body: 'a = b?' }]) {
+      const location = await findRedirect(request);
+      const withoutKey = location.slice(0, -'x'.length);
+      t.ok(urls.includes(withoutKey), `a follower sends a ${request.method} to ${location}`);
+    }
 
     // Each request that can't be executed gets its own status.
     const [missingKey] = await ask('constructor');

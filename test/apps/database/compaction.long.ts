@@ -10,6 +10,7 @@ import { database } from '../../../chapters/13-database/database.ts';
 import { createSeededTiming } from '../../../lib/cluster/random.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { tableOf } from '../../../lib/node/table.ts';
+import { nightlyTest } from '../../tiers.ts';
 
 const roundTripMs = 60;
 
@@ -100,7 +101,8 @@ for (const { name, node, impatientNode, load, roundTrips } of implementations) {
     t.end();
   });
 
-  test(`in ${name}, a follower needs one snapshot after another if the leader doesn't postpone compaction`, (t) => {
+  // This shows that the load is heavy enough for the other two tests to need those rules.
+  nightlyTest(`in ${name}, a follower needs many snapshots without the rules`, (t) => {
     const { run, writeFor, installed } = startWithoutC(impatientNode, load);
     run.restart('C');
 

@@ -1,6 +1,7 @@
 // A real cluster runs under random faults. What its clients are told must be linearizable, and the
 // simulator must get the same results when it replays the events that the nodes have recorded.
-// FAULT_MINUTES sets the duration, FAULT_SEED sets the seed, and FAULT_KEEP keeps the data folder.
+// Each kind of fault happens once, and then random ones follow for FAULT_MINUTES. FAULT_SEED sets
+// the seed, and FAULT_KEEP keeps the data folder.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, renameSync, rmSync } from 'node:fs';
@@ -19,7 +20,9 @@ import { isNightly } from '../../tiers.ts';
 import { nodeProgram, prepareProcesses } from './clusters.ts';
 import { unlistStartedNode } from './folders.ts';
 
-const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0.2)) * 60_000;
+const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0)) * 60_000;
+/** Only a long run has the clients work without a pause, because each step has to be replayed. */
+const isLongRun = durationMs > 0;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
 const random = randomFrom(seed);
 
@@ -52,17 +55,18 @@ async function runClient(name: string): Promise<void> {
 
     const operation = { client: name, sequence, command, invoked, answered, result };
     histories.set(key, [...(histories.get(key) ?? []), operation]);
+    if (!isLongRun) await setTimeout(200);
   }
 }
 
 const crashIfRunning = (node: string) => processes.crash(node).catch(() => undefined);
 
-/** Causes a random fault, and repairs it after a while. */
-async function breakSomething(): Promise<void> {
+/** Returns a function for each kind of fault, which hits a random node, and repairs it later. */
+function drawFaults() {
   const node = random.pick(nodes);
   const other = random.pick(nodes.filter((each) => each !== node));
-  const faultMs = random.between(300, 1500);
-  const faults = {
+  const faultMs = random.between(300, isLongRun ? 1500 : 500);
+  return {
     async crash() {
       await processes.crash(node);
       await setTimeout(faultMs);
@@ -95,8 +99,12 @@ async function breakSomething(): Promise<void> {
       await processes.add(node);
     },
   };
+}
 
-  const causeFault = random.pick(Object.values(faults));
+const faultKinds = Object.keys(drawFaults());
+
+async function breakSomething(kind = random.pick(faultKinds)): Promise<void> {
+  const causeFault = drawFaults()[kind];
   // Right after another fault, some faults are impossible.
   await causeFault().catch(() => undefined);
 }
@@ -170,9 +178,10 @@ test(`under random faults, all operations are linearizable, and the replay agree
     await processes.add('D');
 
     // Sixteen clients keep working while one fault follows another.
-    const end = performance.now() + durationMs;
     const clients = Array.from({ length: 16 }, (_, number) => runClient(`k${number}`));
-    let faultCount = 0;
+    for (const kind of faultKinds) await breakSomething(kind);
+    let faultCount = faultKinds.length;
+    const end = performance.now() + durationMs;
     while (performance.now() < end) {
       await breakSomething();
       faultCount += 1;
@@ -180,7 +189,8 @@ test(`under random faults, all operations are linearizable, and the replay agree
     await processes.heal();
 
     // Folders are swapped and wiped late, because a replay ends where a node gets a new disk.
-    await checkSwappedFolders(t);
+    // folder.test.ts has the swap without processes, which will do for a short run.
+    if (isLongRun) await checkSwappedFolders(t);
     // An earlier fault may have removed a node, and then failed to add it back.
     for (const node of nodes) await retry(() => processes.add(node));
     await checkWipedFolder(t);

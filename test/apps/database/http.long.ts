@@ -58,12 +58,6 @@ async function askForStatus(method: string, path: string, body = '', headers = {
   return status;
 }
 
-test('a single node starts and leads', async (t) => {
-  const leader = await useSharedNode();
-
-  t.equal(leader.id, 'A');
-});
-
 test('paths that a URL parser would merge are different keys', async (t) => {
   await useSharedNode();
   // A URL parser would turn the first path of each pair into the second.
@@ -206,7 +200,7 @@ test('a node hangs up on a peer that sends too much before the secret, or sends 
 });
 
 // This test replaces the shared node by B, so it must be the last one that uses it.
-test('awkward keys and used sequence numbers survive a snapshot', async (t) => {
+test('awkward keys and sessions survive 1,100 other clients, a snapshot, and a restart', async (t) => {
   await useSharedNode();
   t.teardown(() => processes.stop());
   const cleosNumber = 'client=cleo&sequence=2';
@@ -214,9 +208,20 @@ test('awkward keys and used sequence numbers survive a snapshot', async (t) => {
   await client.set('..', '..');
   await client.set('__proto__', 'kept');
 
-  // The node takes a snapshot after 1,000 entries, and these are 21 * 50 = 1,050.
-  for (let round = 0; round < 21; round++) {
-    await Promise.all(Array.from({ length: 50 }, () => ask('PUT', '/filler', '1')));
+  // Two clients write a value that is so long that a session keeps only its hash: one that names
+  // itself, and one that has registered to get a name from the cluster.
+  const longValue = 'long'.repeat(50);
+  const [, registeredName] = await ask('POST', '/?session');
+  const longWrites = ['dan', registeredName.trim()].map(
+    (name) => `/v?client=${name}&sequence=1&exact`,
+  );
+  for (const path of longWrites) t.deepEqual(await ask('PUT', path, longValue), [200, longValue]);
+  await client.set('v', 'newer');
+
+  // The node takes a snapshot after 1,000 entries, and earlier releases kept only 1,000 sessions.
+  for (let round = 0; round < 22; round++) {
+    const write = (_, number) => ask('PUT', `/filler?client=c${round}n${number}&sequence=1`, '1');
+    await Promise.all(Array.from({ length: 50 }, write));
   }
 
   // Cleo's write has left the log, but the node still tells it from other writes.
@@ -229,15 +234,37 @@ test('awkward keys and used sequence numbers survive a snapshot', async (t) => {
   t.equal(newKey, 409, 'a new key');
   t.equal(keyWithSameValue, 409, 'another key that has the same value');
 
+  await processes.stop();
+  await useSharedNode();
+  for (const path of longWrites) {
+    t.deepEqual(
+      await ask('PUT', path, longValue),
+      [200, longValue],
+      'a retry gets the first result',
+    );
+    t.equal(await askForStatus('PUT', path, `${longValue}!`), 409, 'another long value');
+  }
+  t.equal(await client.get('v'), 'newer', 'no retry is executed again');
+
   // B gets the keys from A's snapshot.
   await processes.add('B');
   await processes.remove('A');
   t.equal(await client.get('__proto__'), 'kept', 'on a node that got the snapshot');
   t.equal(await client.get('..'), '..');
 
+  // This has the form of a registered name, but the cluster has never given it out.
+  const unknownSession = `client=session-${'0'.repeat(32)}&sequence=1`;
+  const refusal = await fetch(`${processes.urlOf('B')}v?${unknownSession}`, {
+    method: 'PUT',
+    body: '2',
+  });
+  t.equal(refusal.status, 410, 'a write in an unknown session');
+  t.equal(await client.get('v'), 'newer');
+
   await processes.stop();
-  const { problem } = replayRecords(data);
+  const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined, 'the simulator agrees with all that the nodes have recorded');
+  t.match(gap, /this store has refused a write/, 'it stops at the refusal, which is no fault');
 });
 
 test('the key __proto__ can be read and changed if an earlier release wrote it', async (t) => {

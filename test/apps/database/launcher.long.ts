@@ -132,51 +132,46 @@ test('if the file for --node is missing, the launcher says so once, and exits', 
 });
 
 // "Node A has run before, but its files …/A/disk.log and …/A.receipt are gone. …"
-const deletedNodeA = /Node A has run before, but its files .* are gone/;
+const filesAreGone = (id: string) =>
+  new RegExp(`Node ${id} has run before, but its files .* are gone`);
 
-function deleteNodeA(data: string) {
-  rmSync(join(data, 'A'), { recursive: true });
-  rmSync(join(data, 'A.receipt'));
+function deleteNode(data: string, id: string) {
+  rmSync(join(data, id), { recursive: true });
+  rmSync(join(data, `${id}.receipt`));
 }
 
-test('a founder whose files were all deleted is not started, by a command or a relaunch', async (t) => {
+// The steps share one cluster, which loses more and more of its files.
+test('an order that was not carried out gets the reason, as for a node whose files are gone', async (t) => {
   const data = createEmptyFolder(t);
-  const first = launch(t, '--data', data, '--nodes', '1');
-  await first.type('set x 1\ncrash A\n', twoOks);
+  // Node A gets the port 6665, which `fetch` blocks. The launcher must reach it all the same.
+  const flags = ['--port', '6664', '--data', data];
+  const cluster = startCli(t, 'cluster', ...flags, '--nodes', '1');
+  await cluster.type('set x 1\nget x\n', /^1$/m);
+  const order = async (body) =>
+    (await fetch('http://localhost:6672/', { method: 'POST', body })).text();
 
-  deleteNodeA(data);
-
-  // "Node A has run before, …" is the answer, or else "OK".
-  for (const order of ['start A\n', 'add A\n']) await first.type(order, /are gone|OK/);
-  await first.stop();
-  const { output } = await first.ended;
-  t.equal(output.split(deletedNodeA).length - 1, 2, 'both commands are refused');
-  t.notOk(existsSync(join(data, 'A')), 'A has no new folder');
-
-  await assertRefused(t, launch(t, '--data', data), deletedNodeA);
-});
-
-test('an added node whose files were all deleted is not added again', async (t) => {
-  const data = createEmptyFolder(t);
-  const cluster = launch(t, '--data', data, '--nodes', '1');
-  await cluster.type('add B\n', /OK/);
-  await cluster.type('crash B\n', /OK/);
-
-  rmSync(join(data, 'B'), { recursive: true });
-  rmSync(join(data, 'B.receipt'));
+  t.match(await order('remove Z'), /^There is no node Z/);
+  t.match(await order('remove G'), /^Node G is not a voter/);
+  t.match(await order('cut A A'), /^Node A has no link to itself/);
+  t.match(await order('heal A'), /^Nothing was done/);
+  t.match(await order('crash A B'), /^Nothing was done/);
 
   // B is still a voter, and would vote for a candidate that lacks committed entries.
-  await cluster.type('add B\n', /are gone|OK|Still waiting/);
+  t.deepEqual([await order('add B'), await order('crash B')], ['OK', 'OK']);
+  deleteNode(data, 'B');
+  t.match(await order('add B'), filesAreGone('B'));
+
+  // Without its disk file, A itself refuses to start.
+  t.equal(await order('crash A'), 'OK');
+  rmSync(join(data, 'A', 'disk.log'));
+  t.match(await order('start A'), /^Node A is not running/);
+
+  // Without any of its files, it is not started by an order, or by a relaunch.
+  deleteNode(data, 'A');
+  t.match(await order('start A'), filesAreGone('A'));
+  t.match(await order('add A'), filesAreGone('A'));
   await cluster.stop();
+  await assertRefused(t, startCli(t, 'cluster', ...flags), filesAreGone('A'));
 
-  t.match((await cluster.ended).output, /Node B has run before, but its files .* are gone/);
-  t.notOk(existsSync(join(data, 'B')), 'B has no new folder');
-});
-
-test('a cluster works on ports that `fetch` blocks', async (t) => {
-  // Node A gets the blocked port 6665.
-  const onBlockedPort = ['cluster', '--port', '6664'];
-  const cluster = startCli(t, ...onBlockedPort, '--nodes', '1', '--data', createEmptyFolder(t));
-
-  await cluster.type('set x 1\nget x\n', /^1$/m);
+  t.notOk(existsSync(join(data, 'A')) || existsSync(join(data, 'B')), 'neither has a new folder');
 });

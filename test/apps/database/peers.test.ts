@@ -54,6 +54,12 @@ async function waitUntil(isDone, meanwhile = () => {}) {
 
 const sendUntil = (peers: PeerConnections, isDone) => waitUntil(isDone, () => peers.send(message));
 
+/** Until the test ends, a node asks a peer that it refuses every 50 ms, and not once a second. */
+function askAgainSooner(t) {
+  const { setInterval } = globalThis;
+  t.capture(globalThis, 'setInterval', (callback, ms) => setInterval(callback, ms / 20));
+}
+
 test('both ends of a connection turn on keep-alive', async (t) => {
   const setKeepAlive = mock.method(Socket.prototype, 'setKeepAlive');
   t.teardown(() => setKeepAlive.mock.restore());
@@ -129,6 +135,7 @@ const mismatches = [
 
 for (const { what, versionOfB, advice } of mismatches) {
   longTest(`if B runs ${what}, A and B refuse each other, and each warns once`, async (t) => {
+    askAgainSooner(t);
     const warnings = [];
     const warn = (text) => warnings.push(text);
     const b = createPeers('B', { version: versionOfB, warn });
@@ -161,6 +168,7 @@ const createEarlierReleaseServer = (lines: string[]) =>
   );
 
 longTest('an earlier release gets no messages, until it is upgraded', async (t) => {
+  askAgainSooner(t);
   const linesAtOldB = [];
   const oldB = await startServer(t, createEarlierReleaseServer(linesAtOldB));
   const warnings = [];

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import test from 'tape';
 import { loadChosenNode } from '../../../apps/cli/database/custom-node.ts';
+import { isAdapted } from '../../../apps/database/adapter.ts';
 import { createPrintsWriter, maxPrintsBytes } from '../../../apps/database/prints.ts';
 import { createEmptyFolder } from './folders.ts';
 
@@ -93,6 +94,15 @@ test("a program's standard error is passed on, including the report of its crash
   t.throws(() => rules.step(rules.init('A', []), { type: 'Crash' }), /failed on Crash: oops/);
 
   t.equal(printed, 'asked\nin step\noops\n');
+});
+
+test('a TypeScript capstone gets the adapter, and cannot change the members', async (t) => {
+  const node = join(import.meta.dirname, '../../plain/figure-2.ts');
+
+  const { rules, canChangeMembers } = await loadChosenNode({ node }, () => {});
+
+  t.ok(isAdapted(rules.init('A', ['B', 'C'])));
+  t.notOk(canChangeMembers);
 });
 
 test('`--node` with a Python file points to `--exec`', async (t) => {

@@ -14,7 +14,6 @@ import { applyCommand } from '../../../lib/node/key-value.ts';
 import { Log, logOf } from '../../../lib/node/log.ts';
 import { textbookNode } from '../../plain/family/textbook.ts';
 import figure2 from '../../plain/figure-2.ts';
-import { longTest } from '../../tiers.ts';
 
 const ids = ['A', 'B', 'C'];
 const othersThan = (id) => ids.filter((other) => other !== id);
@@ -119,6 +118,46 @@ test('a write gets its result although its retry is refused during a leadership 
     (await retry.reply).text,
     /^This node is the leader, but it is still starting its term, or is busy/,
   );
+});
+
+/** B and C vote only once they have stopped waiting for an earlier leader, even after a restart. */
+async function electA({ step, settle }) {
+  for (const id of othersThan('A')) await step(id, { type: 'ContactTimeout' });
+  await step('A', { type: 'ElectionTimeout' });
+  await settle();
+}
+
+/** Returns a function that ends the 5 seconds for which each later attempt waits for its answer. */
+function holdAttemptTimers(t) {
+  const { setTimeout } = globalThis;
+  const callbacks = [];
+  t.capture(globalThis, 'setTimeout', (callback, ms, ...rest) => {
+    if (ms !== 5000) return setTimeout(callback, ms, ...rest);
+    callbacks.push(callback);
+  });
+  return () => callbacks.forEach((callback) => callback());
+}
+
+test('the refusal of a retry does not answer the first attempt, which then commits', async (t) => {
+  const { step, settle, send, ask, host, inFlight } = await startCluster(t, limitedDatabase);
+  const timeOutAttempts = holdAttemptTimers(t);
+
+  // A appends the write, but reaches no follower, and so steps down.
+  const first = await send('PUT', `/x?${annsNumber}`, 'new');
+  while (host.state.role === 'leader') await step('A', { type: 'ElectionTimeout' });
+  const retry = await send('PUT', `/x?${annsNumber}`, 'new');
+  // A is elected again, and commits the write of its earlier term.
+  inFlight.length = 0;
+  await electA({ step, settle });
+  timeOutAttempts();
+
+  // 504 says that the attempt timed out, and may still take effect.
+  t.deepEqual(await statusesOf(first, retry), [504, 503]);
+  t.match(
+    (await retry.reply).text,
+    /This attempt changed nothing, but an earlier attempt might have taken effect/,
+  );
+  t.equal((await ask('GET', '/x?exact')).text, 'new');
 });
 
 test('a change of members gets its result although its retry is refused', async (t) => {
@@ -335,6 +374,35 @@ test('a retry gets its result after the store has dropped its deleted key', asyn
   }
 });
 
+test('an old store above the size limit refuses to grow until a key is deleted', async (t) => {
+  // Each of the 99 keys counts 1 MB, including 400 bytes extra. With `large`, that is over 100 MB.
+  const value = 'v'.repeat(1_000_000 - 400 - 4);
+  const machine = Object.fromEntries(
+    Array.from({ length: 99 }, (_, key) => [`k${key + 100}`, value]),
+  );
+  machine.large = value + value;
+  const snapshot = {
+    lastIncludedIndex: 1,
+    lastIncludedTerm: 1,
+    configuration: [ids],
+    machine,
+    sessions: {},
+  };
+  const whole = savedWith({ command: 'no-op' }, { command: 'logged=1' });
+  const saved = { ...whole, log: whole.log.compactedTo(1, 1), snapshot };
+  const { ask, step, settle } = await startCluster(t, limitedDatabase, saved);
+  await electA({ step, settle });
+
+  const logged = await ask('GET', '/logged?exact');
+  const whileFull = await ask('PUT', '/x', '1');
+  await ask('DELETE', '/large');
+  const withRoom = await ask('PUT', '/x', '1');
+
+  t.equal(logged.text, '1', 'the entry in the old log is applied regardless');
+  t.deepEqual([whileFull.status, withRoom.status], [507, 200]);
+  t.match(whileFull.text, /The store is full/);
+});
+
 test('a retry gets its result although another command waits under its number', async (t) => {
   const { step, settle, send } = await startCluster(t, limitedDatabase);
   // This stands for an attempt that has timed out, and is still in the log.
@@ -361,11 +429,13 @@ test('a transfer is confirmed only once the target leads, and a follower redirec
   t.deepEqual(await statusesOf(transfer, duringTransfer, onFollower), [200, 503, 307]);
 });
 
-longTest('a transfer to a node that does not answer is not confirmed', async (t) => {
+test('a transfer to a node that does not answer is not confirmed', async (t) => {
   const { step, send } = await startCluster(t, limitedDatabase);
+  const timeOutAttempts = holdAttemptTimers(t);
 
   const transfer = await send('POST', '/', '{"leader":"B"}');
   await step('A', { type: 'ElectionTimeout' });
+  timeOutAttempts();
 
   t.deepEqual(await statusesOf(transfer), [504]);
 });

@@ -10,7 +10,7 @@ import { clients } from '../../../chapters/09-clients/clients.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
-import { formatTrace } from '../../../lib/trace/format.ts';
+import { runCliIn } from '../cli/command.ts';
 import { port, prepareProcesses, withCluster, withProcesses } from './clusters.ts';
 import { createEmptyFolder, copyReleasedFolder, unlistStartedNode } from './folders.ts';
 
@@ -98,31 +98,34 @@ test('with large values, every step is checked, and the trace stops at 20 MB', a
     for (let key = 0; key < 60; key++) await client.set(`k${key}`, ' '.repeat(64_000));
   });
 
-  const { problem, gap, steps, trace, sizeNotice } = replayRecords(data);
+  // Copies of the store after each write would take 700 MB.
+  const command = [join(packageRoot, 'bin/raft-notebook.js'), 'replay', '--data', data, '--print'];
+  const { status, stdout } = spawnSync(process.execPath, ['--max-old-space-size=400', ...command], {
+    encoding: 'utf8',
+  });
 
-  t.deepEqual([problem, gap], [undefined, undefined]);
-  const traceBytes = Buffer.byteLength(formatTrace(trace, 'trace'));
-  t.ok(traceBytes > 10_000_000 && traceBytes <= 20_000_000, `the trace has ${traceBytes} bytes`);
+  t.equal(status, 0, 'the command gets by with 400 MB of memory');
+  const [, steps] = /^The rules reproduce all (\d+) recorded steps/.exec(stdout);
+  const trace = fs.readFileSync(join(data, 'run.trace.jsonl'), 'utf8');
+  t.ok(
+    trace.length > 10_000_000 && trace.length <= 20_000_000,
+    `the trace has ${trace.length} bytes`,
+  );
+  // The header has one line, and so has each step.
+  const tracedSteps = trace.trimEnd().split('\n').length - 1;
   // "The trace has only steps 1 to 14, because a trace is limited to 20 MB. …"
-  t.match(sizeNotice, new RegExp(`only steps 1 to ${trace.steps.length},`));
+  t.match(stdout, new RegExp(`only steps 1 to ${tracedSteps},`));
 
-  const lastPart = replayRecords(data, steps - 1);
+  const lastPart = replayRecords(data, Number(steps) - 1);
 
   t.equal(lastPart.trace, undefined, 'at the end, the state alone is too large');
   t.match(lastPart.sizeNotice, /^No trace was written/);
-
-  // Copies of the store after each write would take 700 MB.
-  const command = [join(packageRoot, 'bin/raft-notebook.js'), 'replay', '--data', data, '--print'];
-  const { status } = spawnSync(process.execPath, ['--max-old-space-size=400', ...command]);
-
-  t.equal(status, 0, 'the command gets by with 400 MB of memory');
 });
 
 test('the command replaces an earlier trace, but no other file', async (t) => {
   const data = copyReleasedFolder(t);
   const file = join(data, 'run.trace.jsonl');
-  const command = [join(packageRoot, 'bin/raft-notebook.js'), 'replay', '--data', data, '--print'];
-  const replay = () => spawnSync(process.execPath, command).status;
+  const replay = () => runCliIn(data, ['replay', '--data', data, '--print']).status;
 
   t.deepEqual([replay(), replay()], [0, 0]);
 

@@ -7,15 +7,22 @@ import { join } from 'node:path';
 import type { Test } from 'tape';
 import test from 'tape';
 import { createClusterConfig } from '../../../../apps/cli/database/cluster.ts';
+import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
+import { prepareStudentRaft } from '../../../../apps/cli/database/student-raft.ts';
+import { isAdapted } from '../../../../apps/database/adapter.ts';
 import { writeClusterFile } from '../../../../apps/database/cluster-file.ts';
+import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { exerciseFile, lessonFile } from '../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
+import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
 import { startInteractiveCli } from '../../database/terminal.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { runCliIn } from '../command.ts';
+import { enterProject } from '../enter-project.ts';
 import { solutionText } from '../solutions.ts';
+import { answerJob, stubFailure } from '../stub-workers.ts';
 
 const blankProject = createFolderWith({});
 runCliIn(blankProject, ['init', '.']);
@@ -56,45 +63,113 @@ function solve(project: string, name: string, from: string | RegExp = '', to = '
   writeFileSync(join(project, exerciseFile({ name })), text);
 }
 
-/** Asserts that `cluster --own` prints the message, and exits with 2. Returns its output. */
-async function checkRefusal(t: Test, project: string, message: RegExp, ...flags: string[]) {
-  const cluster = startCluster(t, project, clusterCommand, ...flags);
-  await cluster.type('', message);
-  const { code, output } = await cluster.ended;
-  t.equal(code, 2);
-  return output;
+/** The stub of the grader fails a program if any of its files has this comment. */
+const mistake = '// A mistake.';
+
+/** Answers a grading job. A failure points to the line of the comment `mistake`. */
+function findMistake(job) {
+  const { files, carried = [] } = job.submitted;
+  const file = [...files.values(), ...carried].find(({ text }) => text.includes(mistake));
+  if (!file) return answerJob(job, {});
+
+  const markedLine = file.text.split('\n').findIndex((line) => line.includes(mistake)) + 1;
+  const problem = {
+    says: 'It is wrong.',
+    facts: [],
+    code: [{ file: file.name, line: 1, markedLine }],
+  };
+  return answerJob(job, { safety: { ...stubFailure, problem } });
 }
 
-test('until the rules can run a database, it says what is missing, and writes nothing', async (t) => {
+/**
+ * Does what `cluster --own` does before it starts the nodes, with a stub for the grader. Returns the
+ * `refusal`, or else the `notes` that it prints, and the jobs that it has given to the grader.
+ */
+async function prepareIn(t: Test, project: string, data = 'data/own') {
+  const jobs = [];
+  const notes = [];
+  const captures = [
+    t.capture(Workers.prototype, 'run', async (job) => {
+      jobs.push(job);
+      return findMistake(job);
+    }),
+    t.capture(console, 'log', (text) => notes.push(text)),
+  ];
+  using _ = enterProject(project);
+
+  try {
+    const saveRules = await prepareStudentRaft(data);
+    mkdirSync(data, { recursive: true });
+    saveRules();
+    return { notes: notes.join('\n'), jobs };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return { refusal: error.message, jobs };
+  } finally {
+    for (const { restore } of captures) restore();
+  }
+}
+
+test('a blank project is told what is missing, and gets no data folder', async (t) => {
   const project = createProject();
+
+  const blank = await startCluster(t, project).ended;
+  const withNode = await startCluster(t, project, clusterCommand, '--node', 'raft.ts').ended;
 
   // "… The file chapters/08-persistence/exercise.ts still has a todo for grant-vote, ….
   // To work on the chapter, run:
   //   npx raft-notebook watch 8"
-  await checkRefusal(
-    t,
-    project,
+  t.match(
+    blank.output,
     /must solve chapter 8 before you can use `--own`\. The file .* still has a todo for .*grant-vote.*\nTo work on the chapter, run:\n.* watch 8/,
   );
-  await checkRefusal(t, project, /'--own' cannot be used with option '--node/, '--node', 'raft.ts');
+  t.match(withNode.output, /'--own' cannot be used with option '--node/);
+  t.deepEqual([blank.code, withNode.code], [2, 2]);
+  t.notOk(existsSync(join(project, 'data')));
+});
 
-  // Chapter 8 is filled in, but without its writes to the disk.
-  solve(project, '08-persistence', /act\.persist\(.*\);/g, '');
-  await checkRefusal(t, project, /must solve chapter 8 before you can use `--own`\. A test fails/);
+test('if chapter 8 fails a test, it counts as unsolved', async (t) => {
+  const project = createProject();
+  solve(project, '08-persistence', /^/, `${mistake}\n`);
 
-  // Chapter 8 is correct, but chapter 3 throws.
+  const { refusal } = await prepareIn(t, project);
+
+  t.match(refusal, /must solve chapter 8 before you can use `--own`\. A test fails/);
+});
+
+test('if an earlier chapter throws, the refusal names its line', async (t) => {
+  const project = createProject();
   solve(project, '08-persistence');
-  solve(project, '03-voting', countVote, "throw new Error('oops');");
+  solve(project, '03-voting', countVote, `throw new Error('oops'); ${mistake}`);
+
+  const { refusal } = await prepareIn(t, project);
+
   // "Chapter 8 is solved, but a test fails … See chapters/03-voting/exercise.ts:113.
   // To see why, run:
   //   npx raft-notebook watch 8 --own"
-  await checkRefusal(
-    t,
-    project,
-    /Chapter 8 is solved, but [^]*03-voting.exercise.ts:\d+[^]*watch 8 --own/,
+  t.match(refusal, /Chapter 8 is solved, but [^]*03-voting.exercise.ts:\d\d+[^]*watch 8 --own/);
+});
+
+test('the latest solved chapter runs, with a warning if an earlier rule fails', async (t) => {
+  const project = createProject();
+  solve(project, '02-terms', 'export const sendHeartbeats', 'const sendHeartbeats');
+  solve(project, '08-persistence');
+  solve(project, '09-clients');
+  solve(project, '03-voting', countVote, `${countVote} ${mistake}`);
+
+  const { notes, jobs } = await prepareIn(t, project);
+
+  // "The cluster uses your Raft from chapter 9", and then the warning's command.
+  t.match(notes, /your Raft from chapter 9[^]*watch 9 --own/);
+  const expectedJob = { kind: 'runs', chapter: '09-clients', skipsSandbox: true };
+  t.deepEqual(
+    jobs.map(({ kind, chapter, skipsSandbox }) => ({ kind, chapter, skipsSandbox })),
+    [expectedJob, expectedJob],
+    "it is graded with the student's earlier chapters, and then with ours",
   );
 
-  t.notOk(existsSync(join(project, 'data')), 'no data folder is created');
+  const { rules } = await loadChosenNode({ node: join(project, 'data/own/own-rules.js') });
+  t.notOk(isAdapted(rules.init('A', ['B', 'C'])), "the saved rules have chapter 9's sessions");
 });
 
 // This is one test, because each paragraph needs the data that the cluster has written before it.
@@ -125,44 +200,33 @@ test("a student's cluster keeps a key through crashes, and keeps the rules it st
   await cluster.type(lessonInput.replace('A', leader), /has ended[^]*^(get x: )?1$/m);
   await cluster.stop('SIGINT');
 
-  // The key survives a restart of all nodes, and a new comment doesn't count as changed rules.
+  // A new comment doesn't count as changed rules, but removing the console.log does.
   solve(project, '08-persistence', /^/, '// A comment changes no rule.\n');
-  const restarted = startCluster(t, project);
-  await restarted.type('get x\n', xIsOne);
-  await restarted.stop();
+  const withComment = await prepareIn(t, project);
+  solve(project, '03-voting');
+  const { refusal } = await prepareIn(t, project);
+  t.equal(withComment.refusal, undefined);
+  t.match(refusal, /The rules have changed/);
+
+  // The refusal offers a command, with which the key survives a restart of all nodes.
+  const withOldRules = startCluster(t, project, findCommand(refusal, 'cluster'));
+  await withOldRules.type('get x\n', xIsOne);
+  await withOldRules.stop();
 
   // The run replays with the manual's command, which is also the one that the cluster offered.
   const replayCommand = findCommand(readPackageFile('docs/database-own-node.md'), 'replay');
   const replayed = runCliIn(project, replayCommand);
   t.deepEqual(findCommand(greeting, 'replay'), replayCommand);
   t.match(replayed.stdout, /The rules reproduce all \d+ recorded steps/);
-
-  // Removing the console.log changes a rule. The refusal offers a command that still has the key.
-  solve(project, '03-voting');
-  const refusal = await checkRefusal(t, project, /The rules have changed/);
-  const withOldRules = startCluster(t, project, findCommand(refusal, 'cluster'));
-  await withOldRules.type('get x\n', xIsOne);
-  await withOldRules.stop();
-
-  // The student's rules can't take over a cluster that was created with ours, either.
-  mkdirSync(join(project, 'ours'));
-  writeClusterFile(join(project, 'ours/cluster.json'), createClusterConfig(3, port));
-  await checkRefusal(t, project, /was created without `--own`/, '--data', 'ours');
 });
 
-test('the latest solved chapter runs, with a warning if an earlier rule fails', async (t) => {
+test("the student's rules can't take over a cluster that was created with ours", async (t) => {
   const project = createProject();
-  solve(project, '02-terms', 'export const sendHeartbeats', 'const sendHeartbeats');
   solve(project, '08-persistence');
-  solve(project, '09-clients');
-  // Without this condition, a candidate counts a duplicated vote twice.
-  solve(project, '03-voting', '!me.votesGranted.includes(reply.from)', 'true');
+  mkdirSync(join(project, 'ours'));
+  writeClusterFile(join(project, 'ours/cluster.json'), createClusterConfig(3, port));
 
-  const cluster = startCluster(t, project, clusterCommand, '--data', 'nine');
+  const { refusal } = await prepareIn(t, project, 'ours');
 
-  // "The cluster uses your Raft from chapter 9", then the warning's command, and then the answer.
-  await cluster.type(
-    'set x 2\nget x\n',
-    /your Raft from chapter 9[^]*watch 9 --own[^]*^(get x: )?2$/m,
-  );
+  t.match(refusal, /was created without `--own`/);
 });
