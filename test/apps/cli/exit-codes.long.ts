@@ -8,18 +8,20 @@ import test from 'tape';
 import { scratchFolder } from '../stress/command.ts';
 import { votesTwice } from '../stress/report/moments.ts';
 import { cliPath, envOutsideNpm } from './command.ts';
+import { stubGradingEnv } from './stub-gradings.ts';
 
 test('closed output changes no exit code, and ends a `watch`', async (t) => {
   const cwd = scratchFolder(t);
   // This is a recording of a stress run in which a node votes twice in one term.
   writeFileSync(join(cwd, 'run.jsonl'), votesTwice(1).lines.join('\n'));
+  writeFileSync(join(cwd, 'ada.ts'), '// fails: safety');
   const cases = [
-    // This comes first, because it creates the blank exercises for `grade` and `watch`.
+    // This comes first, because it creates the blank exercises for `watch`.
     { args: 'init . --from 0.0.0', exitCode: 0 },
     // 1 means that the command has found a failure.
     { args: 'stress run.jsonl', exitCode: 1 },
-    { args: 'grade 1 --skip-types', exitCode: 1 },
-    { args: 'watch 1 --once', exitCode: 1 },
+    { args: 'grade 1 ada.ts', exitCode: 1 },
+    { args: 'watch 1 ada.ts --once', exitCode: 1 },
     // With its output open, this would run until the user quits.
     { args: 'watch 1', exitCode: 0 },
     { args: '--help', exitCode: 0 },
@@ -31,7 +33,7 @@ test('closed output changes no exit code, and ends a `watch`', async (t) => {
   for (const { args, exitCode } of cases) {
     const child = spawn(process.execPath, [cliPath, ...args.split(' ')], {
       cwd,
-      env: envOutsideNpm,
+      env: { ...envOutsideNpm, ...stubGradingEnv },
       timeout: 120_000,
     });
     child.stdout.destroy();

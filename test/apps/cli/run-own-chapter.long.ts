@@ -1,31 +1,37 @@
 // `run` with an instructor's own chapter, with its handout, and with its traces. Opening a trace
 // must not run the code of a chapter that the user has not named.
 
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
 import test from 'tape';
 import { chapterNamed } from '../../support.ts';
-import { copyWitness } from '../own-chapter/witness.ts';
-import { runCliIn } from './command.ts';
+import { createFolderWith } from '../grader/handed-in.ts';
+import { witnessFiles } from '../grader/witness.ts';
 import { solutionText } from './solutions.ts';
+import { runCliIn } from './tiny-gradings.ts';
 
 const traceName = 'traces/commits-with-witness.trace.jsonl';
 
-/** Copies the witness, and writes its traces. Returns the folder around it. */
-function createCourse(t) {
-  const home = dirname(copyWitness(t));
-  runCliIn(home, ['run', './21-witness', '--out', '21-witness/traces']);
-  return home;
-}
+/** The witness with its traces, and its handout. No test changes this folder. */
+const course = createFolderWith(witnessFiles());
+runCliIn(course, ['run', './21-witness', '--out', '21-witness/traces']);
+runCliIn(course, ['init', 'handout', '--chapter', '21-witness']);
 
-function createHandout(t) {
-  const home = createCourse(t);
-  runCliIn(home, ['init', 'handout', '--chapter', '21-witness']);
-  return join(home, 'handout');
+function copyHandout() {
+  const project = createFolderWith({});
+  cpSync(join(course, 'handout'), project, { recursive: true });
+  return project;
 }
 
 test('`run` prints an own chapter, and suggests commands that take its path', (t) => {
-  const { status, stdout } = runCliIn(createCourse(t), ['run', './21-witness']);
+  const { status, stdout } = runCliIn(course, ['run', './21-witness']);
 
   t.equal(status, 0);
   t.match(stdout, /Only A has x=1/);
@@ -35,7 +41,7 @@ test('`run` prints an own chapter, and suggests commands that take its path', (t
 });
 
 test('`--out` with a folder writes a trace and a walkthrough whose pictures exist', (t) => {
-  const folder = join(createCourse(t), '21-witness');
+  const folder = join(course, '21-witness');
 
   const page = readFileSync(join(folder, 'traces/commits-with-witness.md'), 'utf8');
   // "](commits-with-witness.svg)", but not "](#term)" or "](https://raft.github.io/raft.pdf)"
@@ -47,7 +53,7 @@ test('`--out` with a folder writes a trace and a walkthrough whose pictures exis
 });
 
 test('`--challenge` is refused for a chapter that has none', (t) => {
-  const { status, stderr } = runCliIn(createCourse(t), ['run', '21-witness', '--challenge']);
+  const { status, stderr } = runCliIn(course, ['run', '21-witness', '--challenge']);
 
   t.equal(status, 2);
   t.match(stderr, /There are no challenges in Chapter 21/);
@@ -55,7 +61,7 @@ test('`--challenge` is refused for a chapter that has none', (t) => {
 });
 
 test("`--own` builds a handout's exercise on the student's earlier exercises", (t) => {
-  const project = createHandout(t);
+  const project = copyHandout();
   const runWithOwnCode = () => runCliIn(project, ['run', '21', '--own']).stdout;
   t.match(runWithOwnCode(), /Your code is in 0 of/);
 
@@ -68,7 +74,7 @@ test("`--own` builds a handout's exercise on the student's earlier exercises", (
 });
 
 test("opening a trace runs its chapter's code only if `--chapter` names the folder", (t) => {
-  const project = createHandout(t);
+  const project = copyHandout();
   const folder = join(project, 'chapters/21-witness');
   appendFileSync(join(folder, 'chapter.ts'), "console.error('chapter.ts has run');\n");
 
@@ -92,7 +98,7 @@ test("opening a trace runs its chapter's code only if `--chapter` names the fold
 test('`test` replays a trace with the solution in the folder that `--chapter` names', (t) => {
   const args = ['test', `21-witness/${traceName}`, '--chapter', '21-witness'];
 
-  const { status, stdout } = runCliIn(createCourse(t), args);
+  const { status, stdout } = runCliIn(course, args);
 
   t.equal(status, 0);
   t.match(stdout, /^ok 1 .* repeats with the rules of 21-witness/m);
@@ -100,7 +106,7 @@ test('`test` replays a trace with the solution in the folder that `--chapter` na
 });
 
 test('in a handout, `run` finds the chapter by number or name, and shows the recorded run', (t) => {
-  const project = createHandout(t);
+  const project = copyHandout();
 
   for (const name of ['21', 'witness', '21-witness']) {
     const { stdout } = runCliIn(project, ['run', name]);

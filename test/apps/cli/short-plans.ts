@@ -2,21 +2,44 @@
 // A "plan" is the script and the seed of one run. This file must be loaded before the grader, so
 // tools/run-tests.ts imports it, and short-gradings.ts has other processes preload it.
 
+import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import type { Plan } from '../../../lib/grader/judge/plan.ts';
 import type { planRuns } from '../../../lib/grader/judge/plans.ts';
 import { wrapExport } from '../../wrap-export.ts';
 
-/** Whether gradings in this thread are short. */
-export const shortPlans = { isOn: process.env.TESTS_SHORT_PLANS === '1', isPatched: false };
+/** `size` is that of the gradings in this thread: 'short', 'tiny', or undefined for whole ones. */
+export const shortPlans = { size: process.env.TESTS_SHORT_PLANS, isPatched: false };
 
-/**
- * Wraps `planRuns` so that it keeps only the first run of each script. It keeps all of the "small
- * cases", which are short, and none of the "heavy" runs, which have long logs.
- */
+/** The first run of each script, and all "small cases", but no "heavy" run, which has long logs. */
+const isInShort = ({ kind, seed }: Plan) => kind === 'small' || (seed === 0 && kind !== 'heavy');
+
+/** These scripts expose the mistakes that the tests of the commands plant. */
+const witnesses = [
+  'one-vote-a-term',
+  'duplicate-vote',
+  'even-cluster',
+  'two-digit-terms',
+  'late-rejections',
+  'deaf-leader',
+];
+
+/** The first run of the main goals and of the witnesses, and the scenarios of an own chapter. */
+function isInTiny({ kind, seed, goal, script }: Plan, assignment: Assignment): boolean {
+  if (kind !== 'fixed' || seed !== 0) return false;
+
+  const { folder, scenarios, rubric } = assignment;
+  const isOwnScenario = folder && scenarios.some(({ name }) => name === script.name);
+  return isOwnScenario || witnesses.includes(script.name) || rubric.idea.includes(goal);
+}
+
+/** Wraps `planRuns` so that it keeps only the plans of the current size. */
 export function wrap(original: typeof planRuns): typeof planRuns {
   shortPlans.isPatched = true;
-  const isKept = ({ kind, seed }: Plan) => kind === 'small' || (seed === 0 && kind !== 'heavy');
-  return (...given) => (shortPlans.isOn ? original(...given).filter(isKept) : original(...given));
+  return (assignment, seed) => {
+    const plans = original(assignment, seed);
+    if (shortPlans.size === 'tiny') return plans.filter((plan) => isInTiny(plan, assignment));
+    return shortPlans.size === 'short' ? plans.filter(isInShort) : plans;
+  };
 }
 
 wrapExport('lib/grader/judge/plans', 'planRuns', import.meta.url);

@@ -4,23 +4,16 @@ import test from 'tape';
 import { markSpoilers } from '../../../../apps/cli/common/open-chapter.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
+import { enterProject } from '../enter-project.ts';
 
 test("a todo in a project marks its chapter and the later ones as spoilers, but not a checkout's", (t) => {
-  const { npm_package_name: packageName = '' } = process.env;
-  const checkout = process.cwd();
-  t.teardown(() => {
-    process.chdir(checkout);
-    process.env.npm_package_name = packageName;
-  });
   const listSpoilers = () =>
     ['01-roles', '02-terms', '03-voting'].filter(
       (name) => markSpoilers(chapterNamed(name)).answersTodos,
     );
   t.deepEqual(listSpoilers(), []);
 
-  // Under one of our npm scripts, the project would be the checkout.
-  process.env.npm_package_name = '';
-  process.chdir(
+  using _ = enterProject(
     createFolderWith({
       'chapters/01-roles/exercise.ts': '// Solved.',
       'chapters/02-terms/exercise.ts': "todo('adopt-newer-term');",

@@ -9,8 +9,9 @@ import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { cliPath, envOutsideNpm, runCliIn } from '../command.ts';
+import { cliPath, envOutsideNpm, runCliIn, runInUsedProcess } from '../command.ts';
 import { solutionText } from '../solutions.ts';
+import { stubGradingEnv } from '../stub-gradings.ts';
 
 const solution = solutionText(chapterNamed('03-voting'));
 
@@ -36,7 +37,7 @@ test('a usage mistake is one failed test with the same message as stderr, and ex
   };
 
   for (const [label, line] of Object.entries(mistakes)) {
-    const { status, stdout, stderr } = runCliIn(cwd, line.split(' '));
+    const { status, stdout, stderr } = runInUsedProcess(cwd, line.split(' '));
 
     const oneFailure = { ok: false, count: 1, why: stderr.trim() };
     t.deepEqual([status, summarizeTap(stdout)], [2, oneFailure], label);
@@ -95,6 +96,7 @@ function runDocumentedPipe(files: Record<string, string>, cli = cliPath) {
     cwd: createFolderWith(files),
     env: {
       ...envOutsideNpm,
+      ...stubGradingEnv,
       NODE: process.execPath,
       BIN: cli,
       TOOLS: join(packageRoot, 'node_modules/.bin'),

@@ -7,12 +7,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-program.ts';
+import { runGradingJob } from '../../../../apps/grader/jobs/worker.ts';
+import { starterChapter } from '../../../../apps/grader/submission/starter.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
-import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
+import { defaultProcessLimits } from '../../../../lib/grader/child-process/process-node.ts';
 import { nodeAfter } from '../../../chapters/capstone/partial.ts';
 import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';
-import { cliPath, envOutsideNpm } from '../command.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { gradeWithArguments } from '../solutions.ts';
+import { createStubWorkers } from '../stub-workers.ts';
+import { runCliIn, withTinyGradings } from '../tiny-gradings.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
 
@@ -137,20 +140,18 @@ test("the commands in a student's result work in a shell, even with awkward file
     "class/Zoë O'Neil $HOME.ts": programs.ts.replace('2 * count >', '2 * count >='),
   });
   const out = `-week  1's "best"`;
-  // This shell function makes `npx raft-notebook` run this checkout's command.
-  const npx = `npx() { shift; "${process.execPath}" "${cliPath}" "$@"; }`;
-  const runInShell = (line) =>
-    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: envOutsideNpm });
+  // This shell function prints each argument for `npx raft-notebook` on a line of its own.
+  const npx = `npx() { shift; printf '%s\\n' "$@"; }`;
+  const splitInShell = (line) =>
+    spawnSync('sh', ['-c', `${npx}; ${line}`], { encoding: 'utf8' }).stdout.match(/.+/g);
 
-  runInShell(
-    `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoteForShell(`./${out}`)}`,
-  );
+  runCliIn(home, ['grade', 'elect', 'class', '--all', '--skip-types', '--out', `./${out}`]);
 
   const resultFile = readdirSync(join(home, out)).find((each) => each.endsWith('.txt'));
   const commands = readFileSync(join(home, out, resultFile), 'utf8').match(/npx raft-notebook .*/g);
   t.equal(commands.length, 2, 'one opens the failing run, and one shows what it can lead to');
   for (const command of commands) {
-    const { status } = runInShell(`${command} --print`);
+    const { status } = runCliIn(home, splitInShell(`${command} --print`));
     t.equal(status, 0, command);
   }
   t.end();
@@ -174,7 +175,6 @@ test('a program is stopped at its limits, and leaves no process or file', needsL
     'class/daemon/raft.py': `import subprocess
 child = subprocess.Popen(['sleep', '100'], start_new_session=True, stdout=subprocess.DEVNULL)
 print(child.pid, file=open('${pidFile}', 'a'))`,
-    'class/sleeper/raft.py': 'import time\ntime.sleep(1000)',
     'class/typo/raft.go': 'package main\n\nfunc main() { missing() }\n',
   });
 
@@ -188,14 +188,12 @@ print(child.pid, file=open('${pidFile}', 'a'))`,
     // "File too large (the size limit is 1000 MB per file)"
     disk: /File too large.*1000 MB/,
     helper: /Exception: none/,
-    sleeper: /did not print a line within 10 s/,
     // "./raft.go:3:15: undefined: missing"
     typo: /raft.go:3.*undefined: missing/,
   };
   for (const [name, problem] of Object.entries(expectedProblems)) {
     t.match(rows[name].problem, problem, name);
   }
-  t.equal(rows.sleeper.points, 0, 'our starter is on time, so the timeout counts');
   t.deepEqual(rows.memory.notes, [
     'raft.py cannot be loaded: MemoryError (the memory limit is 250 MB per process).',
   ]);
@@ -207,4 +205,24 @@ print(child.pid, file=open('${pidFile}', 'a'))`,
   }
   t.deepEqual(readdirSync(tempFolder), [], 'no temporary file is left');
   t.end();
+});
+
+test('a program that never answers gets 0, because our starter is on time', { skip }, async (t) => {
+  const home = createFolderWith({ 'class/sleeper/raft.py': 'import time\ntime.sleep(1000)' });
+  const { secondsPerAnswer } = defaultProcessLimits;
+  t.teardown(() => Object.assign(defaultProcessLimits, { secondsPerAnswer }));
+  // The sleeper would miss any limit, so it gets a short one.
+  const workers = createStubWorkers((job) => {
+    const isStarter = job.chapter === starterChapter.name;
+    defaultProcessLimits.secondsPerAnswer = isStarter ? secondsPerAnswer : 0.2;
+    return runGradingJob(job);
+  });
+  const args = ['capstone', join(home, 'class'), '--all', '--out', join(home, 'graded')];
+
+  await withTinyGradings(() => gradeWithArguments([...args, '--allow-unsandboxed'], workers));
+
+  const { problem, points } = readRows(home).sleeper;
+  t.match(problem, /did not print a line within/);
+  t.equal(points, 0);
+  t.equal(secondsPerAnswer, 10, 'the real limit');
 });

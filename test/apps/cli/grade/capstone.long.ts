@@ -23,7 +23,8 @@ import {
   nodeAfter,
   withoutTypeCheck,
 } from '../../../chapters/capstone/partial.ts';
-import { runCliIn, startWatchIn, withShortGradings } from '../short-gradings.ts';
+import { startWatchIn } from '../command.ts';
+import { runCliIn, tinyGradingEnv, withTinyGradings } from '../tiny-gradings.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { typeError } from '../../../phrases.ts';
 
@@ -194,7 +195,7 @@ test('`grade` and the API go on beyond a safety bug, but `watch` stops, and has 
 
   const graded = runCommand(project, 'grade capstone --skip-types --seed 1').stdout;
   const watched = runCommand(project, 'watch capstone --once').stdout;
-  const byApi = await withShortGradings(async () => grade(loaded(source), 'capstone'));
+  const byApi = await withTinyGradings(async () => grade(loaded(source), 'capstone'));
 
   // "✗ Elect: 25 of 60 points. Not reached yet.", and a line for each of the other milestones.
   const lines = graded.split('\n').slice(0, 5);
@@ -246,7 +247,7 @@ test('a milestone that is named is graded by itself, even if an earlier one woul
 
 test('`watch` moves on one save after a milestone passes, and `progress` counts it', async (t) => {
   const project = createProjectWithNode('');
-  const { child, until } = startWatchIn(t, project, ['capstone']);
+  const { child, until } = startWatchIn(t, project, ['capstone'], tinyGradingEnv);
   await until('Graded with');
 
   // The save that passes Elect reports only that success, and no failure of the next milestone.

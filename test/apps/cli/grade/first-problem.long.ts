@@ -4,12 +4,12 @@
 
 import test from 'tape';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
-import { readPackageFile } from '../../../../lib/files/root.ts';
-import { withEdits } from '../../../bugs/edited.ts';
 import { runInPseudoTerminal, skip as hasNoShell } from '../../../pseudo-terminal.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { cliPath } from '../command.ts';
-import { shortGradingEnv } from '../short-gradings.ts';
+import { runCliIn, stubGradingEnv } from '../stub-gradings.ts';
+import { stubFailure } from '../stub-workers.ts';
+import { tinyGradingEnv } from '../tiny-gradings.ts';
 
 const skip = hasNoShell || !isCommandInstalled('python3');
 
@@ -26,18 +26,18 @@ for request in map(json.loads, sys.stdin):
     print(json.dumps({"state": state}), flush=True)`,
 };
 
-/** Starts the command in a terminal, in a new folder with the crashing nodes. */
-const startInTerminal = (t: test.Test, args: string) =>
+/** Starts the command in a terminal, in a new folder with these files. */
+const startInTerminal = (t: test.Test, args: string, files = crashingNodes, env = tinyGradingEnv) =>
   runInPseudoTerminal(
     t,
-    `cd "${createFolderWith(crashingNodes)}"; npm_package_name= "${process.execPath}" "${cliPath}" ${args}`,
-    shortGradingEnv,
+    `cd "${createFolderWith(files)}"; npm_package_name= "${process.execPath}" "${cliPath}" ${args}`,
+    env,
   );
 
 const gradeScript = 'grade raft.ts --chapter 1 --skip-types';
-const gradeProgram = 'grade capstone/ --chapter 1 --exec "python3 raft.py"';
+const gradeProgram = 'grade capstone --exec "python3 raft.py"';
 
-for (const args of [gradeScript, gradeProgram, 'grade capstone']) {
+for (const args of [gradeScript, gradeProgram]) {
   test(`${args} shows the error and its line once, before the points`, { skip }, async (t) => {
     const { shows, sent } = startInTerminal(t, args);
 
@@ -49,21 +49,6 @@ for (const args of [gradeScript, gradeProgram, 'grade capstone']) {
   });
 }
 
-test('an unsafe milestone is shown before the later ones are graded', { skip }, async (t) => {
-  const countsTwice = withEdits(readPackageFile('test/cases/capstone/correct.py'), [
-    [' and msg["from"] not in self.supporters', ''],
-  ]);
-  const { shows, sent, terminal } = runInPseudoTerminal(
-    t,
-    `cd "${createFolderWith({ 'capstone/raft.py': countsTwice })}"; npm_package_name= "${process.execPath}" "${cliPath}" grade capstone --seed 1`,
-  );
-
-  await shows(/Still calculating/);
-  terminal.write('\u0003');
-
-  t.match(sent(), /✗ Elect\s+│ In step \d+, [^]*Still calculating/);
-});
-
 test('`watch` shows the error and its line while the tests still run', { skip }, async (t) => {
   const { shows, terminal } = startInTerminal(t, 'watch capstone');
 
@@ -74,13 +59,26 @@ test('`watch` shows the error and its line while the tests still run', { skip },
   await shows(/code 0/);
 });
 
-for (const redirection of ['| cat', '--out result.txt']) {
-  test(`with ${redirection}, the error is not shown ahead of the result`, { skip }, async (t) => {
-    const { shows, sent } = startInTerminal(t, `${gradeScript} ${redirection}`);
+const unsafeCapstone = { 'capstone/raft.ts': '// fails: safety' };
 
-    // The exit code is 1 from `grade`, or 0 from `cat`.
-    await shows(/0 of[^]*code [01]/);
+test('an unsafe milestone is shown before the later ones are graded', { skip }, async (t) => {
+  const { shows, sent } = startInTerminal(t, 'grade capstone', unsafeCapstone, stubGradingEnv);
 
-    t.doesNotMatch(sent(), /Still calculating/);
-  });
-}
+  await shows(/code 1/);
+
+  const [early, ...rest] = sent().split('Still calculating');
+  t.match(early, RegExp(`^✗ Elect\\s+│ ${stubFailure.verdict}\\s+$`));
+  t.equal(rest.length, 1, 'no later milestone gets a notice');
+});
+
+test('with --out, or without a terminal, nothing is shown early', { skip }, async (t) => {
+  const args = 'grade capstone --out result.txt';
+  const { shows, sent } = startInTerminal(t, args, unsafeCapstone, stubGradingEnv);
+  await shows(/code 1/);
+  const redirected = runCliIn(createFolderWith(unsafeCapstone), ['grade', 'capstone']).stdout;
+
+  for (const output of [sent(), redirected]) {
+    t.ok(output.includes(stubFailure.verdict), 'the result has the failure');
+    t.doesNotMatch(output, /Still calculating/);
+  }
+});

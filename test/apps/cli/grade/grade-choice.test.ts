@@ -2,13 +2,13 @@
 // a chapter, `capstone` (a Raft written from scratch), or one of the capstone's five stages, which
 // are called milestones. `isLocalCapstone` means that of the project in which the command runs.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { enterProject } from '../enter-project.ts';
 
 /** Parses `grade <args> --chapter <chapter>`, with any other flags. */
 function parse(args: string, { chapter = undefined, ...flags } = {}) {
@@ -62,13 +62,7 @@ test("a program outside the project's capstone folder is not trusted", (t) => {
 });
 
 test('Capstone means the capstone, unless a folder has exactly that name', (t) => {
-  const originalFolder = process.cwd();
-  const folder = mkdtempSync(join(tmpdir(), 'grade-choice-'));
-  process.chdir(folder);
-  t.teardown(() => {
-    process.chdir(originalFolder);
-    rmSync(folder, { recursive: true });
-  });
+  using _ = enterProject(createFolderWith({}));
 
   t.deepEqual(parse('Capstone'), parse('capstone'), 'without such a folder');
 

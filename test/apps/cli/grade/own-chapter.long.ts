@@ -8,7 +8,9 @@ import { loadOwnChapter } from '../../../../apps/own-chapter/load.ts';
 import { readBlank } from '../../../../lib/chapter/own-chapter.ts';
 import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';
 import { witnessFiles, witnessFolder, witnessSolution } from '../../grader/witness.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { runInUsedProcess } from '../command.ts';
+import * as stubbed from '../stub-gradings.ts';
+import { runCliIn, tinyGradingEnv } from '../tiny-gradings.ts';
 
 const blank = readBlank(loadOwnChapter(witnessFolder));
 
@@ -54,7 +56,7 @@ test("a submission's chapter.ts never runs, unless `--chapter` names its folder"
     [project, 'test chapters/21-witness/course.ts', /never name a folder that a student/],
     [project, 'test 3 chapters/21-witness', /exercise.ts cannot be loaded/],
   ] as const) {
-    const { stdout, stderr } = run(folder, args);
+    const { stdout, stderr } = runInUsedProcess(folder, args.split(' '), tinyGradingEnv);
 
     t.match(stdout + stderr, expected, args);
     t.notOk(hasRun(), args);
@@ -74,11 +76,9 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
     'class/bob/21-witness.ts': storingWitness,
     'class/bob/exercise.ts': blank,
   });
-  const gradeClass = () =>
-    run(course, 'grade class --all --continue --skip-types --course . --chapter ./21-witness')
-      .stdout;
+  const line = 'grade class --all --continue --skip-types --course . --chapter ./21-witness';
 
-  const first = gradeClass();
+  const first = run(course, line).stdout;
   t.match(first, /ada +110\b/);
   t.match(first, /bob +10\b/, 'the untouched blank does not count');
   // Ada hands in the solution. Nothing else in her project, such as chapter.ts, raises a doubt.
@@ -89,10 +89,11 @@ test('a class is graded by the chapter, and again once the chapter changes', asy
   t.notOk(hasRun());
   t.match(readFileSync(join(course, 'graded/.rows.json'), 'utf8'), /Raft notebook: 21-witness/);
 
-  t.match(gradeClass(), /2 kept, 0 graded/);
+  const regrade = () => stubbed.runCliIn(course, line.split(' ')).stdout;
   for (const file of ['chapter.ts', 'witness.ts']) {
+    t.match(regrade(), /2 kept, 0 graded/);
     appendFileSync(join(course, '21-witness', file), '// changed\n');
-    t.match(gradeClass(), /0 kept, 2 graded/, file);
+    t.match(regrade(), /0 kept, 2 graded/, file);
   }
 });
 

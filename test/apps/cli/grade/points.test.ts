@@ -15,7 +15,7 @@ import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.t
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { gradeInProcess, gradeInSandbox } from '../in-process.ts';
-import { gradeBriefly } from '../short-gradings.ts';
+import { withTinyGradings } from '../tiny-gradings.ts';
 import { anyNote, breaksContract, changesState, typeError } from '../../../phrases.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -32,7 +32,9 @@ async function gradeSource(source: string, { checksTypes = false, inSandbox = fa
 
   const grade = inSandbox ? gradeInSandbox : gradeInProcess;
   const flags = checksTypes ? [] : ['--skip-types'];
-  const outcome = await grade(file, '--runs', join(folder, 'my runs'), '--chapter', '3', ...flags);
+  const outcome = await withTinyGradings(() =>
+    grade('3', file, '--runs', join(folder, 'my runs'), ...flags),
+  );
 
   // "0 of 30 points: 0 passed, 7 failed, …"
   const points = Number(/^([\d.]+) of \d+ points: /m.exec(outcome.text)?.[1]);
@@ -169,14 +171,9 @@ longTest(
   async (t) => {
     const file = join(folder, 'handed-in.ts');
     writeFileSync(file, readFileSync('test/plain/figure-2.ts'));
+    const flags = ['--runs', join(folder, 'runs'), '--features', 'Figure-2'];
 
-    const { text } = await gradeBriefly(
-      file,
-      '--runs',
-      join(folder, 'runs'),
-      '--features',
-      'Figure-2',
-    );
+    const { text } = await withTinyGradings(() => gradeInProcess(file, ...flags));
 
     t.match(text, /^120 of 120 points/m);
     t.doesNotMatch(text, anyNote);

@@ -2,26 +2,25 @@
 // An assignment is what a node is graded against: a chapter, a set of features, or a milestone (a
 // stage of the capstone, which is a Raft written from scratch).
 
-import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import test from 'tape';
-import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { buildReferenceSubmission } from '../../../../apps/grader/submission/reference-solution.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
-import { createFolderWith } from '../../grader/handed-in.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
+import { createInProcessWorkers } from '../in-process.ts';
+import { createCourse } from '../projects.ts';
+import { withShortGradings } from '../short-gradings.ts';
 import { gradeWithArguments } from '../solutions.ts';
+import { createStubWorkers } from '../stub-workers.ts';
+import { runCliIn } from '../tiny-gradings.ts';
 
-/** A new course's folder, with this checkout as its installed package. */
-const course = createFolderWith({});
-runCliIn(course, ['init', '.', '--course']);
-mkdirSync(join(course, 'node_modules'));
-symlinkSync(packageRoot, join(course, 'node_modules/raft-notebook'), 'junction');
+const course = createCourse();
 
 const grade = (args: string) => runCliIn(course, ['grade', ...args.split(' ')]);
 
@@ -102,12 +101,18 @@ test("without --solution, a submission that imports the chapter's solution is re
 });
 
 test('a second thread helps to grade our solution, and the report stays the same', async (t) => {
-  async function gradeOnThreads(count) {
-    const workers = new Workers(count);
-    const takeJobs = t.capture(workers, 'run', workers.run);
-    const args = ['4', '--solution', '--seed', '1'];
-    const outcome = await gradeWithArguments(args, workers).finally(() => workers.stop());
-    return { outcome, kinds: takeJobs().map(({ args: [job] }) => job.kind) };
+  async function gradeOnThreads(size) {
+    const inProcess = createInProcessWorkers({ skipsSandbox: false });
+    const workers = createStubWorkers(async (job) => {
+      // The helper goes first, so that the grading skips as many runs as it can.
+      if (job.kind === 'runs') await setImmediate();
+      return inProcess.run(job);
+    });
+    const args = ['4', '--solution', '--seed', '1', '--runs', join(course, 'runs')];
+    const outcome = await withShortGradings(() =>
+      gradeWithArguments(args, Object.assign(workers, { size })),
+    );
+    return { outcome, kinds: workers.jobs.map(({ kind }) => kind) };
   }
 
   const alone = await gradeOnThreads(1);

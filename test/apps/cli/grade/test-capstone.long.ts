@@ -2,26 +2,21 @@
 // no sandbox, so it must never run those of a submission.
 
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { capstoneTestFiles } from '../../../../apps/cli/init/capstone-test-files.ts';
 import { capstoneTestFile } from '../../../../lib/chapter/files.ts';
-import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
+import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { envOutsideNpm, runCliIn } from '../command.ts';
+import { envOutsideNpm, runCliIn, runInUsedProcess } from '../command.ts';
+import { linkPackage } from '../projects.ts';
 
 const raft = readPackageFile('test/plain/figure-2.ts').replaceAll("'../../", "'raft-notebook/");
 const work = { 'chapters/01-roles/exercise.ts': '', 'capstone/raft.ts': raft };
 const submission = { ...work, [capstoneTestFile]: "throw new Error('a submitted test has run');" };
 
-/** A link takes the place of `npm install`. */
-function createInstalledProject(files) {
-  const project = createFolderWith(files);
-  mkdirSync(join(project, 'node_modules'));
-  symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
-  return project;
-}
+const createInstalledProject = (files) => linkPackage(createFolderWith(files));
 
 /** Starts the project's own copy of the command, as npx does. */
 function runOwnCommand(project: string, args: string[], subfolder = '.') {
@@ -67,11 +62,9 @@ test("a submission gets the project's tests, and not those that it contains", (t
 });
 
 test("inside a submission, a grader's command refuses its tests, even if it links to that", (t) => {
-  const { status, stderr } = runCliIn(createInstalledProject(submission), [
-    'test',
-    'capstone',
-    '.',
-  ]);
+  const project = createInstalledProject(submission);
+
+  const { status, stderr } = runCliIn(project, ['test', 'capstone', '.']);
 
   t.equal(status, 2);
   t.match(stderr, /^The tests in .* were not run/);
@@ -83,7 +76,7 @@ test('a project without tests is told to run `init`, which adds them and changes
   runCliIn(project, ['init', '.']);
   rmSync(join(project, 'tests'), { recursive: true });
 
-  const refusal = runOwnCommand(project, ['capstone']);
+  const refusal = runInUsedProcess(project, ['test', 'capstone']);
   const upgrade = runCliIn(project, ['init', '.']);
 
   t.equal(refusal.status, 2);

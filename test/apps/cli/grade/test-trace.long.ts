@@ -9,8 +9,8 @@ import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
-import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
+import { runCliIn } from '../tiny-gradings.ts';
 
 const solution = solutionText(chapterNamed('03-voting'));
 

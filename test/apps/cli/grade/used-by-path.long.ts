@@ -1,11 +1,13 @@
 // `raft-notebook test <suite> <submission>` fails if the suite never uses the submission. A suite
 // that imports only a helper file of the submission does count as using it.
 
+import { join } from 'node:path';
 import test from 'tape';
+import { watchUseByPath } from '../../../../apps/cli/grade/used-by-path.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../command.ts';
 
-test("a suite that imports only Ada's helper passes for Ada, and fails for others", async (t) => {
+test("a suite that imports only Ada's helper uses her submission, and no other", async (t) => {
   const exercise = `import { role } from './helper.ts';
     export default { init: (id, peers) => ({ id, peers, role }), step: (state) => ({ state, effects: [] }) };`;
   const helper = "export const role = 'follower';";
@@ -20,12 +22,15 @@ test("a suite that imports only Ada's helper passes for Ada, and fails for other
       import { role } from './ada/helper.ts';
       test('role', async (t) => t.equal(role, 'follower'));`,
   });
-  const runSuiteOn = (path) => runCliIn(home, ['test', 'suite.ts', path, '--chapter', '1']).status;
+  const expectedByPath = { ada: true, 'ada/exercise.ts': true, bob: false, 'ada/eve.ts': false };
 
-  const adasFolder = runSuiteOn('ada');
-  const adasFile = runSuiteOn('ada/exercise.ts');
-  const bobsFolder = runSuiteOn('bob');
-  const evesFile = runSuiteOn('ada/eve.ts');
+  for (const [path, expected] of Object.entries(expectedByPath)) {
+    const isUsed = await watchUseByPath(join(home, 'suite.ts'), [join(home, path)]);
 
-  t.same([adasFolder, adasFile, bobsFolder, evesFile], [0, 0, 1, 1], 'the exit codes');
+    t.equal(isUsed(), expected, path);
+  }
+
+  const { status } = runCliIn(home, ['test', 'suite.ts', 'ada/exercise.ts', '--chapter', '1']);
+
+  t.equal(status, 0, 'the command passes');
 });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { readPackageFile } from '../../../../lib/files/root.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
-import { runCliIn } from '../short-gradings.ts';
+import { runCliIn } from '../tiny-gradings.ts';
 
 test("the commands in a new course's README grade a class and a late student", (t) => {
   const course = createEmptyFolder(t);

@@ -26,7 +26,7 @@ import {
   writeMarkedChapter,
 } from '../../generate/exercises/marked-chapter.ts';
 import { editFile } from '../../own-chapter/witness.ts';
-import { runCliIn } from '../command.ts';
+import { runCliIn } from '../tiny-gradings.ts';
 
 const init = (course, ...args) =>
   runCliIn(course, ['init', 'handout', '--chapter', '22-pings', ...args]);
@@ -120,17 +120,6 @@ test('a missing picture is refused, and leaves no handout', (t) => {
   t.end();
 });
 
-test('`watch` points to the page even if the blank exercise begins with a lost attack', (t) => {
-  const course = createEmptyFolder(t);
-  runCliIn(course, ['init', '.', '--course']);
-  runCliIn(course, ['init', 'handout', '--chapter', '20-commit-notice']);
-
-  const { stdout } = runCliIn(join(course, 'handout'), ['watch', '20', '--once']);
-
-  t.match(stdout, /The assignment: chapters\/20-commit-notice\/README\.md\n+✗ Attack 1/);
-  t.end();
-});
-
 test("`init` doesn't call the example's solution private, even under another name", (t) => {
   const course = createEmptyFolder(t);
   runCliIn(course, ['init', '.', '--course']);
@@ -145,6 +134,11 @@ test("`init` doesn't call the example's solution private, even under another nam
   t.match(ofExample, /The assignment is in README\.md\./);
   t.doesNotMatch(ofExample, /neither your solution nor/);
   t.match(ofOther, /neither your solution nor/);
+
+  const watched = runCliIn(join(course, 'example'), ['watch', '30', '--once']).stdout;
+
+  const pageThenAttack = /The assignment: chapters\/30-commit-notice\/README\.md\n+✗ Attack 1/;
+  t.match(watched, pageThenAttack, '`watch` points to the page even above a lost attack');
   t.end();
 });
 

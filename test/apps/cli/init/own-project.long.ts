@@ -2,7 +2,7 @@
 // whatever a student reads must name only commands that work in the project, and must refer to a
 // page with `raft-notebook notebook <page>`, which opens it in the browser.
 
-import { cpSync, existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import {
@@ -12,9 +12,9 @@ import {
 import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/files/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { runCliIn } from '../short-gradings.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { solutionText } from '../solutions.ts';
+import { runCliIn } from '../tiny-gradings.ts';
 
 /** Runs the command with the variables that npx sets in a project, and returns all its output. */
 function runWithNpx(cwd: string, line: string): string {
@@ -70,11 +70,6 @@ test('commands suggest a next step that works in the project, and name no Markdo
     join(project, 'chapters/01-roles/exercise.ts'),
     solutionText(chapterNamed('01-roles')).replaceAll("'../../", "'raft-notebook/"),
   );
-  // `progress` checks every exercise. To save time, chapters after 2 keep only their run.ts.
-  const laterChapterFile = /^chapters\/(?!0[12]|.*run\.ts)/;
-  for (const file of listFiles(project).filter((each) => laterChapterFile.test(each))) {
-    rmSync(join(project, file));
-  }
 
   const nextStepByCommand = {
     // "✓ Chapter 1 is solved. … The lesson: npx raft-notebook notebook 2\n\nThe exercise: npx …"
