@@ -1,18 +1,18 @@
 // Runs the raft-notebook command as a child process, and types into it as a user would.
-// `cluster --own` grades the user's node first, and `shortGradingEnv` keeps that grading brief.
+// `cluster --own` grades the user's node first, and `tinyGradingEnv` keeps that grading brief.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
 import { cliPath, envOutsideNpm } from '../cli/command.ts';
-import { shortGradingEnv } from '../cli/short-gradings.ts';
+import { tinyGradingEnv } from '../cli/tiny-gradings.ts';
 
 /** Starts the command, which is stopped when the test ends. */
 export function startInteractiveCli(t: Test, cwd: string, args: readonly string[]) {
   const child = spawn(process.execPath, [cliPath, ...args], {
     cwd,
-    env: { ...envOutsideNpm, ...shortGradingEnv },
+    env: { ...envOutsideNpm, ...(args.includes('--own') && tinyGradingEnv) },
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
