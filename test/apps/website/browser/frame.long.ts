@@ -4,7 +4,8 @@
 import type { Page } from 'playwright-core';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { newPageWithBackForwardCache, visit } from './in-browser.ts';
+import { newPageWithBackForwardCache, visit, withoutChecker } from './in-browser.ts';
+import { controlChecker } from './workshop/checker.ts';
 
 /** Visits another page, runs a script there, and goes back. True if the page was in the cache. */
 async function leaveAndGoBack(page: Page, otherAddress: string, script: string): Promise<boolean> {
@@ -61,7 +62,7 @@ visit(
   { address: 'about:blank', hasOwnPage: true },
   async (t, _, __, notebook) => {
     const page = await newPageWithBackForwardCache(t, notebook, { '01-roles': '// old' });
-    await page.addInitScript('Worker = class extends EventTarget { postMessage() {} }');
+    await page.addInitScript(withoutChecker);
     await page.goto(`${notebook.address}chapters/01-roles/exercise.ts.html`);
     await page.locator('.cm-content').press('a');
     await page.waitForFunction(`localStorage['exercise:01-roles'].includes('a')`);
@@ -78,23 +79,21 @@ visit(
   'code without a result says that it is not checked, until the front page has checked it',
   {
     address: 'challenges/index.html',
-    hasOwnPage: true,
+    script: controlChecker,
     saved: {
       '01-roles': solutionText(chapterNamed('01-roles')),
-      '02-terms': 'const = ;',
-      '03-voting': 'throw new Error("while loading");',
-      '04-replication': 'while (true);',
+      '02-terms': 'throw new Error("while loading");',
     },
   },
   async (t, _, page, { address }) => {
     const readMarks = async (list: string) =>
-      (await page.locator(`${list} .progress`).allTextContents()).slice(0, 5);
-    t.deepEqual(await readMarks('#chapters'), [...Array(4).fill(' ✎ not checked yet'), '']);
+      (await page.locator(`${list} .progress`).allTextContents()).slice(0, 3);
+    t.deepEqual(await readMarks('#chapters'), [' ✎ not checked yet', ' ✎ not checked yet', '']);
 
     await page.goto(`${address}index.html`);
     const unchecked = page.locator('.cards .progress', { hasText: 'not checked' });
     await unchecked.first().waitFor({ state: 'detached', timeout: 300_000 });
 
-    t.deepEqual(await readMarks('.cards'), [' ✓ solved', ...Array(3).fill(' ✎ started'), '']);
+    t.deepEqual(await readMarks('.cards'), [' ✓ solved', ' ✎ started', '']);
   },
 );

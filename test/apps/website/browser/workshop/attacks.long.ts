@@ -1,9 +1,9 @@
-// How the workshop (the editor for the exercises) shows a lost attack and its hints. `visit` opens
-// a page in a real browser, `stay` goes on in the page that the test above has left, and `live` is
-// the picture of the run.
+// How the workshop (the editor for the exercises) leads a student from rule to rule, and shows a
+// lost attack, with its hints, and with a note (`.values`) below its marked lines (`.suspect`).
+// `visit` opens a page in a real browser, `stay` goes on in the page that the test above has left,
+// and `live` is the picture of the run.
 
 import type { Page } from 'playwright-core';
-import { offersAfter } from '../../../../../chapters/teaching/exercises/after-solving.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { filesOf } from '../../../../released/files.ts';
@@ -22,11 +22,15 @@ import {
   readShownStep,
   verdictOf,
   visit,
-  replaceEditorText,
 } from '../in-browser.ts';
+import { controlChecker, enterCode } from './checker.ts';
 
 const voting = chapterNamed('03-voting');
 const { attacks } = voting;
+
+/** The exercise with our code for these rules, and with todos in the others. */
+const exerciseWithRules = (...rules: string[]) =>
+  fillInRules(readPackageFile(exerciseFile(voting)), rules, solutionText(voting));
 
 // Two attacks on the rule count-vote, and for each, the condition (guard) that defeats it.
 const attackNamed = (name: string) => attacks.find((attack) => attack.name === name);
@@ -37,17 +41,19 @@ const staleGuard = 'reply.term === me.currentTerm';
 
 /** The exercise, solved except that count-vote counts any granted vote that passes these guards. */
 const exerciseWithGuards = (...guards: string[]) =>
-  fillInRules(
-    readPackageFile(exerciseFile(voting)),
-    ['grant-vote', 'adopt-newer-term', 'become-leader'],
-    solutionText(voting),
-  ).replace("todo('count-vote')", ['reply.voteGranted', ...guards].join(' && '));
+  exerciseWithRules('grant-vote', 'adopt-newer-term', 'become-leader').replace(
+    "todo('count-vote')",
+    ['reply.voteGranted', ...guards].join(' && '),
+  );
 
 /** Replaces all that is in the editor, and waits for the final verdict. */
-async function submit(page: Page, text: string): Promise<void> {
-  await replaceEditorText(page, text);
+async function submit(page: Page, text: string, plays: 'few runs' | 'all runs' = 'few runs') {
+  await enterCode(page, text, plays);
   await waitForCheck(page);
 }
+
+const chooseRule = (page: Page, rule: string) =>
+  page.getByRole('navigation', { name: 'Rules' }).getByTitle(rule).click();
 
 /** Presses "Hint" or "Next hint", and returns the hint that appears. */
 async function revealNextHint(page: Page): Promise<string> {
@@ -68,11 +74,16 @@ const workFromEarlierRelease = filesOf('0f9dca37')
 
 visit(
   'work from an earlier release is judged, and its hints are in view on a laptop and a phone',
-  { address: `${exerciseFile(voting)}.html`, saved: { '03-voting': workFromEarlierRelease } },
+  {
+    address: `${exerciseFile(voting)}.html`,
+    saved: { '03-voting': workFromEarlierRelease },
+    script: controlChecker,
+  },
   async (t, _, page) => {
     const verdict = verdictOf(page);
     const parts = ['h2', '.hints button', '.hint'].map((selector) => verdict.locator(selector));
     await waitForVerdict(page, duplicateVote.name);
+    t.equal(await page.locator('.rule h2').textContent(), 'count-vote', 'the failing rule is open');
 
     // The laptop gets the first hint, and the phone gets the second.
     for (const [index, screen] of screens.entries()) {
@@ -99,7 +110,7 @@ stay(
 
     // The rule counts a vote twice. Even with the details open, the page doesn't tell the repair.
     await submit(page, exerciseWithGuards(staleGuard));
-    await page.getByRole('navigation', { name: 'Rules' }).getByTitle('count-vote').click();
+    await chooseRule(page, 'count-vote');
     await openDetails(live);
     const beforeHints = await readWorkshop();
     // The task's link, the attack's title, and a value in the run: "votesGranted [A, B]".
@@ -124,7 +135,7 @@ stay(
     t.ok(lastHint.includes(duplicateGuard), 'the last hint is the code');
 
     // The student swaps one guard for the other, and so loses another attack.
-    await submit(page, exerciseWithGuards(duplicateGuard));
+    await submit(page, exerciseWithGuards(duplicateGuard), 'all runs');
     const phrases = [
       '^Attack 5',
       `${attacks.length - 1} of ${attacks.length} attacks`,
@@ -154,13 +165,87 @@ stay(
   },
 );
 
-// This test and the next two need only the open workshop of chapter 3.
+// Unless a comment says more, the tests from here on need only the open workshop of chapter 3.
 stay('what a rule prints in a lost attack is shown once for each step', async (t, _, page) => {
   await submit(page, exerciseWithGuards("(console.log('from', reply.from), true)"));
 
   // B's vote arrives twice: "step 4, A: from B\nstep 5, A: from B"
   const printed = await page.getByRole('group', { name: 'Console' }).textContent();
   t.match(printed, /^step \d+, A: from B\nstep \d+, A: from B$/);
+});
+
+stay(
+  "a finished rule leads to the next, which is undecided, and a click in a helper opens its rule's task",
+  async (t, _, page) => {
+    const verdict = verdictOf(page);
+    const task = page.getByRole('region', { name: 'Task', exact: true });
+    // The page renders a note's markup, so only letters and digits are compared.
+    const lettersOf = (text: string) => text.replace(/\W/g, '');
+
+    await submit(page, exerciseWithRules('grant-vote'));
+    await chooseRule(page, 'grant-vote');
+    await waitForVerdict(page, 'Next rule: adopt-newer-term');
+    t.equal(await verdict.getAttribute('class'), 'passes');
+
+    await pressButton(verdict, 'Next rule');
+    await waitForVerdict(page, 'adopt-newer-term has not been checked yet');
+    t.equal(await verdict.getAttribute('class'), 'open');
+    t.doesNotMatch(await verdict.textContent(), /Next rule/);
+
+    await page.locator('.cm-line', { hasText: 'export const majority' }).click();
+    await task.locator('.rule h2', { hasText: 'become-leader' }).waitFor();
+    const { note } = voting.tasks['become-leader'];
+    t.ok(lettersOf(await task.textContent()).includes(lettersOf(note)), 'the task has its note');
+  },
+);
+
+/** The exercise with a `grant-vote` that forgets its vote. */
+const forgetful = exerciseWithRules('grant-vote').replace(/ *me\.votedFor = request\.from;\n/, '');
+
+stay(
+  'a student who skips to an unwritten rule no longer sees the old failure, and can go back',
+  async (t, _, page) => {
+    const verdict = verdictOf(page);
+    const failure = verdict.getByRole('heading', { name: /^Attack/ });
+    await submit(page, forgetful);
+    await chooseRule(page, 'grant-vote');
+
+    await pressButton(verdict, 'Skip to adopt-newer-term');
+
+    await verdict.getByText('which still fails').waitFor();
+    t.equal(await failure.count(), 0);
+    t.equal(await verdict.getAttribute('class'), 'open', 'the verdict is undecided');
+
+    await pressButton(verdict, 'grant-vote');
+
+    await failure.waitFor();
+    t.equal(await verdict.getAttribute('class'), 'fails');
+  },
+);
+
+/** Waits until the saved code has this character, which may be after the key, and returns it. */
+async function readSavedTextWith(page: Page, character: string) {
+  const savedText = `localStorage['exercise:${voting.name}']`;
+  await page.waitForFunction(`${savedText}.includes('${character}')`);
+  return page.evaluate<string>(savedText);
+}
+
+// The editor holds `forgetful`, and shows the failure of grant-vote.
+stay('typing above the note of a failure replaces only what is selected', async (t, _, page) => {
+  await waitForPart(page.locator('.values'));
+
+  // The selection runs from the start of this statement to the start of the next.
+  await page.locator('.suspect', { hasText: 'act.restartElectionTimer();' }).click();
+  for (const key of ['Home', 'Shift+ArrowDown', '@']) await page.keyboard.press(key);
+  const overTwoLines = forgetful.replace('act.restartElectionTimer();\n    ', '@');
+  t.equal(await readSavedTextWith(page, '@'), overTwoLines);
+
+  await page.keyboard.press('ControlOrMeta+z');
+  await waitForCheck(page);
+  await page.locator('.cm-line:has(+ .values)').click();
+  for (const key of ['End', '#']) await page.keyboard.press(key);
+  const rightAboveNote = forgetful.replace('voteGranted: false });\n  },', '$&#');
+  t.equal(await readSavedTextWith(page, '#'), rightAboveNote, 'the line keeps its line break');
 });
 
 for (const screen of screens) {
@@ -177,7 +262,7 @@ for (const screen of screens) {
         '=> reply.voteGranted',
         "=> todo('count-vote')",
       );
-      await replaceEditorText(page, withTodo);
+      await enterCode(page, withTodo, 'few runs');
       const survived = attacks.filter(({ rule }) => rule !== 'count-vote');
       await waitForPart(verdict.getByText(`${survived.length} of ${attacks.length} attacks`));
 
@@ -205,18 +290,3 @@ for (const screen of screens) {
     },
   );
 }
-
-visit(
-  'each page and anchor that is offered to a student who has solved chapter 8 exists',
-  'about.html', // Any page will do, because the test only sends requests.
-  async (t, _, page, notebook) => {
-    for (const offer of offersAfter(chapterNamed('08-persistence'), false)) {
-      const [, anchor] = offer.page.split('#');
-
-      const response = await page.request.get(notebook.address + offer.page);
-
-      t.ok(response.ok(), offer.page);
-      if (anchor) t.ok((await response.text()).includes(`id="${anchor}"`), anchor);
-    }
-  },
-);

@@ -10,7 +10,6 @@ import { commitsToLogEnd } from '../../../cli/exposed-later.ts';
 import { solutionText, fillInRules } from '../../../cli/solutions.ts';
 import {
   findAccessibilityProblems,
-  openEditorInNewTab,
   openDetails,
   waitForVerdict,
   sliderOf,
@@ -171,44 +170,21 @@ visit(
   },
 );
 
-const earlierMistakes = [
-  { fault: 'is wrong', condition: 'false /* mine */', checksHint: true },
-  // A heartbeat has no field `sender`.
-  { fault: 'throws', condition: 'heartbeat.sender.term', checksHint: false },
-];
+// The workshop of chapter 3 is open.
+stay(
+  'if an earlier rule throws, a link names its line, and the chapter stays solved',
+  async (t, _, page) => {
+    // A heartbeat has no field `sender`.
+    const condition = 'heartbeat.sender.term';
+    const chapter2 = chapter2RejectingIf(condition);
+    const lineOfMistake = chapter2.split('\n').findIndex((line) => line.includes(condition)) + 1;
 
-for (const { fault, condition, checksHint } of earlierMistakes) {
-  // The workshop of chapter 3 is open.
-  stay(
-    `if an earlier rule ${fault}, a link leads to its line, and the chapter stays solved`,
-    async (t, _, page) => {
-      const chapter2 = chapter2RejectingIf(condition);
-      const lineOfMistake = chapter2.split('\n').findIndex((line) => line.includes(condition)) + 1;
-      await page.evaluate('localStorage.clear()');
+    const report = await solveWithEarlierWork(page, '03-voting', { '02-terms': chapter2 });
 
-      const report = await solveWithEarlierWork(page, '03-voting', { '02-terms': chapter2 });
-
-      t.match(report, /still counts as solved, but a run fails/);
-      t.deepEqual(await readSolvedChapters(page), ['03-voting']);
-      t.match(await page.locator('aside h2').innerText(), /^Solved, on top of our earlier/);
-      t.equal(await page.locator('aside.passes').count(), 0, 'the verdict is not green');
-      t.ok(await page.getByRole('link', { name: 'On to chapter 4' }).isVisible());
-
-      if (checksHint) {
-        await page.getByRole('button', { name: 'Hint', exact: true }).last().click();
-        const [firstHint] = chapterNamed('02-terms').hints['refuse-stale-leader'];
-        const shownHint = await page.locator('aside .hint').innerText();
-        t.ok(shownHint.includes(firstHint), "the hint is the earlier rule's");
-      }
-      t.deepEqual(await findAccessibilityProblems(page), []);
-
-      // The link opens chapter 2 with the cursor in the line of the mistake.
-      const link = yourRaftIn(page).getByRole('link', {
-        name: `chapters/02-terms/exercise.ts:${lineOfMistake}`,
-      });
-      const tab = await openEditorInNewTab(page, await link.evaluate(({ href }) => href));
-      await tab.locator('.cm-activeLine', { hasText: condition }).waitFor();
-      await tab.close();
-    },
-  );
-}
+    const place = `chapters/02-terms/exercise.ts:${lineOfMistake}`;
+    t.match(report, /still counts as solved, but a run fails/);
+    t.ok(await yourRaftIn(page).getByRole('link', { name: place }).isVisible(), place);
+    t.deepEqual(await readSolvedChapters(page), ['03-voting']);
+    t.deepEqual(await findAccessibilityProblems(page), []);
+  },
+);

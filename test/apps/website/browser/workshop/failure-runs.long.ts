@@ -15,6 +15,7 @@ import { bundleSubmission } from '../../../../../lib/grader/sandbox/bundle.ts';
 import { loadExercise } from '../../../../bugs/edited.ts';
 import { studentOf } from '../../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../../chapters/attacks/student.ts';
+import { sampleUnlessNightly } from '../../../../tiers.ts';
 
 const stepsOf = (live) => playLiveRun(live).trace.steps;
 const actsOf = (steps) => steps.map(({ act }) => act);
@@ -40,7 +41,7 @@ function listStopsOfNext(live, lastStep) {
   return stops;
 }
 
-for (const chapter of gradedChapters.slice(0, 7)) {
+for (const chapter of sampleUnlessNightly(gradedChapters.slice(0, 7), 1)) {
   test(`in a lost attack of ${chapter.name}, Next stops at the mistake, and a move continues that very run`, async (t) => {
     for (const attack of chapter.attacks) {
       const node = await loadExercise(chapter, await writeExerciseFacing(chapter, attack));

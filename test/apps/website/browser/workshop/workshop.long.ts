@@ -1,26 +1,26 @@
-// The workshop (the editor for the exercises) and the site's search, in a real browser. A workshop
-// takes seconds to start, so `visit` opens one, and each `stay` goes on in the page of the test
-// above. `live` is the picture of the cluster. `waitForVerdict` throws unless the final verdict has
-// the given words.
+// The workshop (the editor for the exercises) in a real browser. A workshop takes seconds to start,
+// so `visit` opens one, and each `stay` goes on in the page of the test above. `live` is the
+// picture of the cluster. `waitForVerdict` throws unless the final verdict has the given words.
 
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
 import { chapter as roles } from '../../../../../chapters/01-roles/teaching/chapter.ts';
+import { chapter as terms } from '../../../../../chapters/02-terms/teaching/chapter.ts';
 import { chapter as voting } from '../../../../../chapters/03-voting/teaching/chapter.ts';
-import { chapter as backoff } from '../../../../../chapters/05-conflict-backoff/teaching/chapter.ts';
-import { chapter as prevote } from '../../../../../chapters/07-prevote/teaching/chapter.ts';
+import { chapter as replication } from '../../../../../chapters/04-replication/teaching/chapter.ts';
 import { chapter as paxos } from '../../../../../chapters/12-paxos/teaching/chapter.ts';
 import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
-import { readPackageFile } from '../../../../../lib/files/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/type-check/type-check.ts';
-import { solutionText, fillInRules } from '../../../cli/solutions.ts';
+import { changesState } from '../../../../phrases.ts';
+import { solutionText } from '../../../cli/solutions.ts';
 import {
   waitForPart,
   findAccessibilityProblems,
   waitForCheck,
   listOutOfSight,
+  openEditorInNewTab,
   pressButton,
   waitForVerdict,
   stay,
@@ -30,13 +30,13 @@ import {
   visit,
   replaceEditorText,
 } from '../in-browser.ts';
+import { controlChecker, enterCode, holdFullGradings, listFullGradings } from './checker.ts';
 
 // In the page, `.mistake` is a compiler error that must be fixed first, and `.type-note` is one
 // that need not be. `.suspect` is a line that a failure blames, and `.values` is the note below it.
 // `.dots` has a dot for each rule. Classes that start with `.cm-` are CodeMirror's.
 
 const rolesPage = 'chapters/01-roles/exercise.ts.html';
-const votingPage = 'chapters/03-voting/exercise.ts.html';
 const rolesSolution = solutionText(roles);
 const votingSolution = solutionText(voting);
 
@@ -51,16 +51,36 @@ const withUnwrittenGrantVote = (text: string) =>
   "import { todo } from '../../lib/exercise/todo.ts';\n" +
   text.replace(recordVote, "todo('grant-vote');");
 
+/** Chapter 1, with this code at the start of become-leader's action. */
+const withLeaderCode = (code: string) => rolesSolution.replace(becomeLeader, `${code} $&`);
+
+const printRole = "console.log('now', me.role, me.peers);";
+
 /**
  * Chapter 1, but a new leader with three or more peers never starts its heartbeat timer. No attack
  * finds this mistake, because they all have three nodes.
  */
-const withoutHeartbeatTimer = rolesSolution.replace(
+const withoutHeartbeatTimer = withLeaderCode(printRole).replace(
   'act.restartHeartbeatTimer();',
   'if (me.peers.length < 3) $&',
 );
 
+/** Chapter 1 with too much output, an undeclared field that it also reads, and a type error. */
+const withHarmlessSlips = `${withLeaderCode(`
+  for (let i = 0; i < 60; i++) ${printRole}
+  if (!me.hasLed) me.hasLed = true;`)}
+export const next = (term?: number) => term + 1;
+`;
+
+/** The options of a visit to a chapter's workshop, in which the student has saved this code. */
+const withSavedCode = (chapter, text: string) => ({
+  address: `${exerciseFile(chapter)}.html`,
+  saved: { [chapter.name]: text },
+  script: controlChecker,
+});
+
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
+const consoleOf = (page: Page) => page.getByRole('group', { name: 'Console' });
 const textOf = async (part: Locator) => (await part.textContent()) ?? '';
 const addressOf = async (link: Locator) =>
   new URL((await link.getAttribute('href')) ?? '', link.page().url()).href;
@@ -76,7 +96,7 @@ async function isInSight(part: Locator, screenHeight: number): Promise<boolean> 
 
 visit(
   'the comment that lists what a student can use is folded, until it is clicked',
-  rolesPage,
+  { address: rolesPage, script: controlChecker },
   async (t, _, page) => {
     // The comment has lines such as "//   me.role".
     const listedFields = page.locator('.cm-line', { hasText: /^\/\/ {3}me\./ });
@@ -127,6 +147,9 @@ stay(
     // "… it doesn't ask anyone. … doesn't wait for any particular event …"
     t.match(await textOf(task), /rule 2 of 4.*ask anyone.*any particular event/s);
     t.doesNotMatch(await textOf(task), /me\.role ===/, 'the solution is not shown');
+
+    const result = await page.waitForFunction(`localStorage['result:${roles.name}']`);
+    t.match(await result.jsonValue(), /"isSolved":false/, 'even a syntax error earns a result');
   },
 );
 
@@ -207,12 +230,12 @@ stay('the list of completions closes once the name is typed out', async (t, _, p
   t.equal(await list.count(), 0);
 });
 
-// From here to the next `visit`, the tests need only the open workshop of chapter 1.
+// Unless a comment says more, the tests up to the next `visit` need only the open workshop of chapter 1.
 
 stay(
   'if a healthy leader is deposed, the run opens there, and a link leads back to the cause',
   async (t, live, page) => {
-    await replaceEditorText(page, withoutHeartbeatTimer);
+    await enterCode(page, withoutHeartbeatTimer, 'all runs');
     await waitForVerdict(page, 'A healthy leader loses its leadership');
 
     t.match(await textOf(live), /A is follower, B is leader/);
@@ -223,120 +246,92 @@ stay(
   },
 );
 
-stay(
-  'rules that pass every check are solved despite a type error, unless a name is misspelled',
-  async (t, _, page) => {
-    const misspelled = `${rolesSolution}\nexport const count = () => Math.flor(1);\n`;
-    const maybeUndefined = `${rolesSolution}\nexport const next = (term?: number) => term + 1;\n`;
-
-    await replaceEditorText(page, misspelled);
-    await waitForVerdict(page, 'No run has failed. Fix the code above first.');
-    await page.getByText('Not solved yet').waitFor({ state: 'attached' });
-    t.deepEqual(await readSolvedChapters(page), []);
-    t.equal(await page.locator('.cm-lintRange-error').count(), 1);
-
-    await replaceEditorText(page, maybeUndefined);
-    await waitForVerdict(page, 'Solved');
-    t.match(await textOf(page.locator('.type-note')), /term might be undefined/);
-    t.deepEqual(await page.locator('.cm-lintRange-warning').allTextContents(), ['term']);
-    t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
-  },
-);
-
-stay(
-  'an undeclared field keeps the exercise unsolved until the rules both write and read it',
-  async (t, _, page) => {
-    const withCode = (code: string) => rolesSolution.replace(becomeLeader, `$& ${code}`);
-
-    await replaceEditorText(page, withCode('me.hasLed = true;'));
-    await waitForVerdict(page, 'No run has failed. Fix the code above first.');
-    t.match(
-      await textOf(page.locator('.mistake')),
-      /no field hasLed, and nothing ever reads that field/,
-    );
-
-    await replaceEditorText(page, withCode('if (!me.hasLed) me.hasLed = true;'));
-    await waitForVerdict(page, 'Solved');
-    t.match(await textOf(page.locator('.type-note')), /me has no field or method hasLed/);
-  },
-);
-
-stay('console.log is shown with its step and node, up to 50 lines', async (t, _, page) => {
-  const logAndLead = `console.log('now', me.role, me.peers); ${becomeLeader}`;
-  const printed = page.getByRole('group', { name: 'Console' });
-
-  await replaceEditorText(page, withoutHeartbeatTimer.replace(becomeLeader, logAndLead));
-  await waitForVerdict(page, 'A healthy leader loses its leadership');
+// The editor holds `withoutHeartbeatTimer`.
+stay('console.log is shown with its step and node in the failing run', async (t, _, page) => {
   // step 1, A: now candidate ["B","C","D","E"]
   // step 7, B: now candidate ["A","C","D","E"]
-  t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
+  t.match(await textOf(consoleOf(page)), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
   t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
-
-  const logInLoop = `for (let i = 0; i < 1000; i++) ${logAndLead}`;
-  await replaceEditorText(page, rolesSolution.replace(becomeLeader, logInLoop));
-  await waitForVerdict(page, 'Solved');
-  t.equal((await textOf(printed)).split('\n').length, 50);
 });
 
-for (const { width, height, isPhone } of [
-  { width: 1280, height: 800, isPhone: false },
-  { width: 390, height: 844, isPhone: true },
+const laptop = { width: 1280, height: 800 };
+const phone = { width: 390, height: 844 };
+
+for (const { text, verdict, screens } of [
+  { text: withoutHeartbeatTimer, verdict: 'loses its leadership', screens: [laptop, phone] },
+  { text: withHarmlessSlips, verdict: 'Solved', screens: [phone, laptop] },
 ]) {
   stay(
-    `at ${width}×${height}, the cluster, its sentence, and its controls are visible together, in light and dark`,
+    `on a laptop and a phone, "${verdict}" comes with the cluster, its sentence, and its controls in sight`,
     async (t, live, page) => {
-      /** A phone shows one pane at a time. The check covers both color schemes. */
-      const openAndCheckPane = async (name: string) => {
-        if (isPhone) await page.getByRole('button', { name, exact: true }).click();
-        t.deepEqual(await findAccessibilityProblems(page), [], name);
-      };
       const playButton = live.getByRole('button', { name: /^(Play|Pause)$/ });
       const scroller = `document.querySelector('.cm-scroller')`;
-      await page.setViewportSize({ width, height });
-      if (isPhone) await openAndCheckPane('Task');
+      await enterCode(page, text, 'all runs');
+      await waitForVerdict(page, verdict);
 
-      for (const { text, verdict } of [
-        { text: withoutHeartbeatTimer, verdict: 'loses its leadership' },
-        { text: rolesSolution, verdict: 'Solved' },
-      ]) {
-        if (isPhone) await openAndCheckPane('Code');
-        await replaceEditorText(page, text);
-        await waitForVerdict(page, verdict);
+      for (const screen of screens) {
+        // A phone shows one pane at a time.
+        const openPane = async (name: string) => {
+          if (screen === phone) await page.getByRole('button', { name, exact: true }).click();
+        };
+        await page.setViewportSize(screen);
+
+        await openPane('Code');
         const codeFits = await page.evaluate(`${scroller}.scrollWidth <= ${scroller}.clientWidth`);
         t.ok(codeFits, 'lines wrap');
 
-        await openAndCheckPane('Cluster');
+        await openPane('Cluster');
         await playButton.click();
         for (const part of [live.locator('.cluster'), live.locator('.story'), playButton]) {
-          t.ok(await isInSight(part, height), `${String(part)} is in sight`);
+          t.ok(await isInSight(part, screen.height), `${String(part)} is in sight`);
         }
+        const pageSize = await page.evaluate(
+          `[document.documentElement.scrollWidth, document.documentElement.scrollHeight]`,
+        );
+        t.deepEqual(pageSize, [screen.width, screen.height], 'the page does not scroll');
       }
-
-      const pageSize = await page.evaluate(
-        `[document.documentElement.scrollWidth, document.documentElement.scrollHeight]`,
-      );
-      t.deepEqual(pageSize, [width, height], 'the page does not scroll');
+      t.deepEqual(await findAccessibilityProblems(page), []);
     },
   );
 }
 
+// The editor holds `withHarmlessSlips`.
 stay(
-  'the search finds other forms of a word, and Enter opens the first result',
+  'a solved exercise has notes on its type errors, and shows 50 printed lines',
   async (t, _, page) => {
-    const searchBox = page.getByRole('searchbox');
+    const notes = (await page.locator('.type-note').allTextContents()).join('\n');
 
-    await searchBox.fill('linearizable');
-    const firstResult = await addressOf(page.locator('search a').first());
-    t.match(await textOf(page.locator('search ul')), /linearizability/i);
-
-    await searchBox.press('Enter');
-    await page.waitForURL(firstResult);
+    t.match(notes, /term might be undefined/);
+    t.match(notes, /me has no field or method hasLed/);
+    t.ok((await page.locator('.cm-lintRange-warning').allTextContents()).includes('term'));
+    t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
+    t.equal((await textOf(consoleOf(page))).split('\n').length, 50);
   },
 );
 
+for (const { fault, code, explanation } of [
+  { fault: 'a misspelled name', code: '() => Math.flor(1);', explanation: /Math\.floor/ },
+  {
+    fault: 'a field that nothing reads',
+    code: 'me.hasLed = true;',
+    explanation: /no field hasLed, and nothing ever reads that field/,
+  },
+]) {
+  stay(`${fault} keeps the exercise unsolved, although no run fails`, async (t, _, page) => {
+    await enterCode(page, withLeaderCode(code), 'few runs');
+
+    await waitForVerdict(page, 'No run has failed. Fix the code above first.');
+
+    t.match(await textOf(page.locator('.mistake')), explanation);
+    t.equal(await page.locator('.cm-lintRange-error').count(), 1);
+    t.equal(await page.getByText('Not solved yet').count(), 1);
+    t.deepEqual(await readSolvedChapters(page), []);
+  });
+}
+
 visit(
   'a student goes on with saved work, breaks it, and sees the run that shows why',
-  { address: votingPage, saved: { '03-voting': withUnwrittenGrantVote(votingSolution) } },
+  withSavedCode(voting, withUnwrittenGrantVote(votingSolution)),
   async (t, live, page) => {
     // The task is the unwritten rule:
     // "grant-voteChapter 3 · rule 1 of 7A node answers a candidate that asks for its vote."
@@ -346,7 +341,7 @@ visit(
 
     // A node that votes for everyone loses an attack. Links lead to the code, and on to the step.
     const hasNotVoted = 'me.votedFor === null || me.votedFor === request.from';
-    await replaceEditorText(page, votingSolution.replace(hasNotVoted, 'true'));
+    await enterCode(page, votingSolution.replace(hasNotVoted, 'true'), 'all runs');
     await waitForVerdict(page, 'Attack 1: two candidates in one term');
     await live.getByText('Two leaders in term').first().waitFor();
     await page.locator('.place button').first().click();
@@ -357,7 +352,7 @@ visit(
     // a harmful run has the same mistake, so it links to an example.
     const exportWithoutRules = 'export default { init: voting.init, step: voting.step };';
     const forgetsItsVote = votingSolution.replace(recordVote, '');
-    await replaceEditorText(page, `${forgetsItsVote}\n${exportWithoutRules}`);
+    await enterCode(page, `${forgetsItsVote}\n${exportWithoutRules}`, 'all runs');
     await waitForCheck(page);
     t.match(await textOf(verdictOf(page)), /0 of 7 attacks/, 'an unsafe node without rules');
     await verdictOf(page).getByText('The full verdict').click();
@@ -395,7 +390,7 @@ stay('common type errors are put into plain words', async (t, _, page) => {
   };
   const text = votingSolution.replace(recordVote, Object.keys(adviceByMistake).join('\n'));
 
-  await replaceEditorText(page, text);
+  await enterCode(page, text, 'all runs');
   await waitForVerdict(page, 'is not defined here');
 
   const verdict = await textOf(verdictOf(page));
@@ -417,7 +412,7 @@ stay('a rule that sets an invalid role has its dot marked as failing', async (t,
   // JSON.parse hides the invalid role from the compiler.
   const setInvalidRole = `me.role = JSON.parse('"voter"');`;
 
-  await replaceEditorText(page, votingSolution.replace(recordVote, `$& ${setInvalidRole}`));
+  await enterCode(page, votingSolution.replace(recordVote, `$& ${setInvalidRole}`), 'all runs');
 
   await waitForVerdict(page, 'violates the contract');
   t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
@@ -432,7 +427,7 @@ stay(
       const lineNumber = text.split('\n').findIndex((line) => line.includes("Error('no')")) + 1;
       const place = `exercise.ts:${lineNumber}`;
 
-      await replaceEditorText(page, text);
+      await enterCode(page, text, 'all runs');
       await waitForPart(verdictOf(page).getByRole('button', { name: place }));
       await pressButton(verdictOf(page), place);
 
@@ -446,7 +441,7 @@ stay('a mistake is described once, with its code and its dot marked', async (t, 
   const skipsTerm = votingSolution.replace(voteForSelf, '$& me.currentTerm += 1;');
   await page.setViewportSize({ width: 1366, height: 768 });
 
-  await replaceEditorText(page, skipsTerm);
+  await enterCode(page, skipsTerm, 'all runs');
   await waitForVerdict(page, 'The cause is in start-election');
   await live.getByText('Broken: A rule of the protocol').first().waitFor();
 
@@ -462,7 +457,7 @@ stay('a mistake is described once, with its code and its dot marked', async (t, 
 });
 
 // The verdict on the code of the test above is still shown.
-stay('the verdict comes in stages, and an edit cancels the old grading', async (t, _, page) => {
+stay('the verdict comes in stages, and an edit cancels the old grading', async (t, live, page) => {
   // A stage may be over before a test could look at it, so the page records each verdict.
   await page.evaluate(`{
     const verdict = document.querySelector('.workshop aside');
@@ -475,8 +470,15 @@ stay('the verdict comes in stages, and an edit cancels the old grading', async (
   const attackCount = voting.attacks.length;
 
   // A node that forgets its vote loses one attack, which is shown before the grading ends.
-  await replaceEditorText(page, votingSolution.replace(recordVote, ''));
-  await waitForVerdict(page, 'Attack 1');
+  const release = await holdFullGradings(page);
+  await enterCode(page, votingSolution.replace(recordVote, ''), 'all runs');
+  await waitForPart(verdictOf(page).getByRole('heading', { name: 'Attack 1' }));
+  await pressButton(live, 'One step back');
+  const chosenStep = await readShownStep(live);
+  await release();
+  await waitForVerdict(page, 'The full verdict');
+  t.equal(await readShownStep(live), chosenStep, 'the student keeps their place in the attack');
+
   const failingVerdicts = await takeVerdicts();
   const phrasesInOrder = [
     'Checking… This result is for your old code',
@@ -504,6 +506,23 @@ stay('the verdict comes in stages, and an edit cancels the old grading', async (
   t.match(passingVerdicts, RegExp(`\n${lastThreeVerdicts.join('\n')}$`));
 });
 
+// Chapter 3 is solved, with the seven rules of our solution.
+stay('a solved exercise is remembered, and its rules run in the cluster', async (t, _, page) => {
+  await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
+
+  t.equal(await page.locator('.dots .passes').count(), 7);
+  t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
+  t.deepEqual(await readSolvedChapters(page), [voting.name]);
+});
+
+// Chapter 3 is still solved.
+stay('a typo in a solved chapter leaves the student’s own rules running', async (t, _, page) => {
+  await enterCode(page, `${votingSolution}export const count = () => Math.flor(1);`, 'few runs');
+
+  await waitForVerdict(page, 'No run has failed');
+  t.equal(await textOf(page.locator('.cluster-pane > h2')), 'Your rules, before your last change');
+});
+
 stay('a majority that is no whole number keeps the exercise unsolved', async (t, _, page) => {
   // This replaces our function `majority`, which rounds down.
   const withoutRounding = votingSolution.replace(
@@ -511,123 +530,82 @@ stay('a majority that is no whole number keeps the exercise unsolved', async (t,
     '(me: NodeState) => me.peers.length / 2 + 1',
   );
 
-  await replaceEditorText(page, withoutRounding);
+  await enterCode(page, withoutRounding, 'few runs');
 
   // With one peer, the function returns 1 / 2 + 1.
   await waitForVerdict(page, /Not solved yet.*returns 1\.5/);
   await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
-
-  await replaceEditorText(page, votingSolution);
-  await waitForVerdict(page, 'Solved');
 });
 
-// Chapter 3 is solved, and the cursor is at the end of the code.
-stay('a typo in a solved chapter leaves the student’s own rules running', async (t, _, page) => {
-  await page.keyboard.insertText('export const count = () => Math.flor(1);');
-
-  await waitForVerdict(page, 'No run has failed');
-  t.equal(await textOf(page.locator('.cluster-pane > h2')), 'Your rules, before your last change');
-
-  await replaceEditorText(page, votingSolution);
-  await waitForVerdict(page, 'Solved');
-});
-
-// Chapter 3 is solved, with the seven rules of our solution.
-stay('a solved exercise is remembered, and leads on to the next chapter', async (t, _, page) => {
-  t.equal(await page.locator('.dots .passes').count(), 7);
-  await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
-  t.equal(await page.locator('.live:not(.simulation)').count(), 0, 'the failing run is gone');
-  t.deepEqual(await readSolvedChapters(page), ['03-voting']);
-
-  await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
-  await page.waitForURL('**/04-replication/index.html');
-});
-
-visit(
-  "the task shows its rule's note about edge cases",
-  'chapters/05-conflict-backoff/exercise.ts.html',
-  async (t, _, page) => {
-    const task = paneOf(page, 'Task');
-    const [rule, { note }] = Object.entries(backoff.tasks).find(([, each]) => each.note);
-    // The page renders the note's markup, so only letters and digits are compared.
-    const lettersOf = (text: string) => text.replace(/\W/g, '');
-    await waitForVerdict(page, 'Once you replace every');
-
-    await task.getByRole('button', { name: rule, exact: true }).click();
-
-    t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
-  },
-);
-
-// Chapter 5 is open. Its rule check-consistency has its todo in a helper function.
 stay(
-  "a click in a helper opens its rule's task, and the verdict passes only once that rule is right",
+  'a wrong rule in an earlier exercise gets a hint and a link to its line, and the chapter stays solved',
   async (t, _, page) => {
-    const blank = readPackageFile(exerciseFile(backoff));
-    const solution = solutionText(backoff);
-    const withOneRule = fillInRules(blank, ['truncate-conflict'], solution);
-    const withTwoRules = fillInRules(blank, ['truncate-conflict', 'check-consistency'], solution);
-    // This removes the helper's line for a follower whose log is too short.
-    const withFaultyHelper = withTwoRules.replace(
-      /if \(conflictTerm === 0\) return .*/,
-      '// Too short?',
+    const mistake = 'false /* mine */';
+    const chapter2 = solutionText(terms).replace(
+      '=> heartbeat.term < me.currentTerm',
+      `=> ${mistake}`,
     );
-    const task = paneOf(page, 'Task');
-    const readStatus = () => verdictOf(page).getAttribute('class');
+    const lineOfMistake = chapter2.split('\n').findIndex((line) => line.includes(mistake)) + 1;
+    const yourRaft = page.getByRole('group', { name: 'Your Raft' });
+    await page.evaluate(`localStorage['exercise:${terms.name}'] = ${JSON.stringify(chapter2)}`);
 
-    // While the helper is unwritten, the verdict on its rule is undecided.
-    await replaceEditorText(page, withOneRule);
-    await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
-    await waitForVerdict(page, 'Next rule: check-consistency');
-    await pressButton(verdictOf(page), 'Next rule');
-    await waitForVerdict(page, 'check-consistency has not been checked yet');
-    t.equal(await readStatus(), 'open');
-    t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
+    await enterCode(page, votingSolution, 'all runs');
+    await waitForVerdict(page, 'Your code is in');
 
-    // The student opens another rule, and then clicks into the faulty helper.
-    await replaceEditorText(page, withFaultyHelper);
-    await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
-    await page.getByText('// Too short?').click();
-    await task.getByRole('heading', { name: 'check-consistency' }).waitFor();
-    await waitForVerdict(page, /^Attack \d/);
-    t.equal(await readStatus(), 'fails');
+    t.match(await textOf(yourRaft), /still counts as solved, but a run fails/);
+    t.deepEqual(await readSolvedChapters(page), [voting.name]);
+    t.match(await textOf(verdictOf(page).locator('h2')), /^Solved, on top of our earlier/);
+    t.equal(await verdictOf(page).getAttribute('class'), 'open', 'the verdict is not green');
 
-    await replaceEditorText(page, withTwoRules);
-    await waitForVerdict(page, 'Next rule: jump-back');
-    t.equal(await readStatus(), 'passes');
+    await verdictOf(page).getByRole('button', { name: 'Hint', exact: true }).click();
+    const [firstHint] = terms.hints['refuse-stale-leader'];
+    const shownHint = await verdictOf(page).locator('.hint').innerText();
+    t.ok(shownHint.includes(firstHint), "the hint is the earlier rule's");
+
+    // The link opens chapter 2 with the cursor in the line of the mistake.
+    const link = yourRaft.getByRole('link', { name: `${exerciseFile(terms)}:${lineOfMistake}` });
+    const tab = await openEditorInNewTab(page, await addressOf(link));
+    await tab.locator('.cm-activeLine', { hasText: mistake }).waitFor();
+    await tab.close();
+
+    await verdictOf(page).getByRole('link', { name: 'On to chapter 4' }).click();
+    await page.waitForURL('**/04-replication/index.html');
   },
 );
 
+/**
+ * Our solution to chapter 4, but with assignments in the style of the paper's Figure 2:
+ * `me.matchIndex = { ...me.matchIndex, [peer]: n };` becomes `me.matchIndex[peer] = n;`.
+ */
+const assignsInPlace = solutionText(replication).replace(
+  /me\.(\w+Index) = \{ \.\.\.me\.\w+, (\[.*\]): (.*) \};/g,
+  'me.$1$2 = $3;',
+);
+
 visit(
-  'the student keeps their place in an attack when the rest of the grading ends',
-  'chapters/07-prevote/exercise.ts.html',
-  async (t, live, page) => {
-    // This removes two conditions for counting a pre-vote: 'is still a pre-candidate', and on the
-    // next line, 'the vote would be granted'.
-    const faulty = solutionText(prevote).replace(
-      /'is still a pre-candidate'.*\n.*voteGranted,/,
-      '',
-    );
-    await replaceEditorText(page, faulty);
-    // Unlike `waitForVerdict`, this doesn't wait for the end of the grading.
-    await waitForPart(verdictOf(page).getByText(/^Attack \d/));
-    await pressButton(live, 'One step back');
-    const chosenStep = await readShownStep(live);
+  'chapter 4 with assignments in place is solved without a complaint, also inside our chapter 5',
+  withSavedCode(replication, assignsInPlace),
+  async (t, _, page) => {
+    t.match(assignsInPlace, /me\.matchIndex\[reply\.from\] = /, 'the patch has applied');
 
-    await waitForVerdict(page, 'The full verdict');
+    await waitForVerdict(page, 'Solved');
 
-    t.equal(await readShownStep(live), chosenStep);
+    const graded = await listFullGradings(page);
+    t.deepEqual(graded.toSorted(), [replication.name, '05-conflict-backoff']);
+    t.deepEqual(await readSolvedChapters(page), [replication.name]);
+    t.equal(await page.locator('.mistake, .type-note').count(), 0, 'there is no type error');
+    t.doesNotMatch(await textOf(verdictOf(page)), changesState);
   },
 );
 
 visit(
   'our solution to chapter 12 is solved in the workshop, with everything that it imports',
-  'chapters/12-paxos/exercise.ts.html',
+  withSavedCode(paxos, solutionText(paxos)),
   async (t, _, page) => {
-    await replaceEditorText(page, solutionText(paxos));
-
     await waitForVerdict(page, 'Solved');
+
+    t.deepEqual(await readSolvedChapters(page), [paxos.name]);
     t.equal(await page.locator('.mistake').count(), 0);
   },
 );

@@ -12,8 +12,12 @@ import {
   findRuleToSkipTo,
   computeRuleStatus,
 } from '../../../../../apps/website/browser/workshop/rule-status.ts';
-import { buildErrorVerdict } from '../../../../../apps/website/browser/workshop/workshop-verdict.ts';
+import {
+  buildErrorVerdict,
+  buildJudgedVerdict,
+} from '../../../../../apps/website/browser/workshop/workshop-verdict.ts';
 import { Sandbox } from '../../../../../lib/grader/sandbox/sandbox.ts';
+import { milestones } from '../../../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { listGaps, explainExtraGaps } from '../../../../../lib/exercise/gaps.ts';
 import { findRuleAtLine } from '../../../../../lib/exercise/rule-at-line.ts';
@@ -255,6 +259,24 @@ test('a stuck student can skip to a rule that is unwritten, or that loses an att
   t.end();
 });
 
+test('a student who has worked ahead is offered the first milestone that is not reached', (t) => {
+  const [elect, replicate, repair] = milestones.map((assignment, position) => ({
+    assignment,
+    isReached: position < 2,
+    text: '',
+    attacks: [],
+    remaining: [],
+  }));
+  const progress = { pending: milestones, begun: undefined };
+
+  const verdict = buildJudgedVerdict(repair, [elect, replicate], progress, []);
+
+  t.equal(verdict.offeredMilestone.title, 'Repair');
+  t.equal(verdict.grading.assignment.title, 'Replicate', 'the verdict is about the last reached');
+  t.notOk(verdict.isSolved);
+  t.end();
+});
+
 longTest(
   'an exercise from release 0.2.0 gets a note on why it has more rules than the lesson',
   (t) => {
@@ -277,7 +299,8 @@ longTest('no current exercise gets a note about extra rules', (t) => {
 });
 
 longTest('code that never finishes loading is asked about an endless loop', async (t) => {
-  const { message } = await Sandbox.load('for (;;);').catch(buildErrorVerdict);
+  const { message, blamesCode } = await Sandbox.load('for (;;);').catch(buildErrorVerdict);
 
   t.match(message, /^The grader stops your code .* to load\. Is there an endless loop\?$/);
+  t.ok(blamesCode, 'so the code counts as checked');
 });
