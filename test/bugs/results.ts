@@ -26,13 +26,18 @@ function firstWithEach(entries, traitsOf) {
     });
 }
 
-/** The first mistake of each chapter, of each broken check, and of each failed test. */
+/** The first mistake of each chapter, of each broken check, and of each failed test but an attack's. */
 export const mistakesToBlame = firstWithEach(bugs, (bug) => {
   const { brokenCheck, failedTests = [] } = recordOf(bug) ?? {};
-  return [bug.chapter, brokenCheck, ...failedTests];
+  return [bug.chapter, brokenCheck, ...failedTests.filter((name) => !name.startsWith('survives-'))];
 });
 
-const oneOfEach = firstWithEach(variants, ({ chapter }) => [chapter]);
+/** Those whose assignment is Figure 2 with features, such as `figure-2+prevote`. */
+export const variantsWithFeatures = variants.filter(({ chapter }) => chapter.includes('+'));
+
+const oneOfEach = firstWithEach(variants, ({ chapter }) => [chapter]).filter(
+  (variant) => !variantsWithFeatures.includes(variant),
+);
 const early = variants
   .filter(({ chapter }) => chapter < '05')
   .filter((_, place) => place % 6 === 2);
@@ -42,6 +47,5 @@ export const variantsToRegrade = variants.filter(
   (variant) =>
     oneOfEach.includes(variant) ||
     early.includes(variant) ||
-    variant.chapter === '12-paxos' ||
     /^own-names|^pre-vote-has-the-current/.test(variant.name),
 );
