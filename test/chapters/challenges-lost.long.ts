@@ -5,6 +5,7 @@
 import test from 'tape';
 import { randomFrom } from '../../lib/cluster/random.ts';
 import { playAttempt } from '../../lib/chapter/game/attempt.ts';
+import { sampleUnlessNightly } from '../tiers.ts';
 import { games, randomGame, winFrom } from './challenges-search.ts';
 
 const gamesPerChallenge = Number(process.env.CHALLENGE_GAMES ?? 6);
@@ -16,7 +17,7 @@ test('the search finds no win after a losing move, though it finds wins before s
   let lossCount = 0;
   let winsBeforeLoss = 0;
 
-  for (const game of games) {
+  for (const game of sampleUnlessNightly(games, 2)) {
     const { chapter, challenge } = game;
     const random = randomFrom(1);
     const falseLosses = [];

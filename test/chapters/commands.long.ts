@@ -13,7 +13,7 @@ import { port } from '../apps/database/clusters.ts';
 import { startInteractiveCli } from '../apps/database/terminal.ts';
 import { createFolderWith } from '../apps/grader/handed-in.ts';
 import { chapterNamed } from '../support.ts';
-import { isNightly } from '../tiers.ts';
+import { isNightly, sampleUnlessNightly } from '../tiers.ts';
 
 /**
  * Finds the arguments of each `npx raft-notebook …` or `npx tsx …` in a text. A command ends at a
@@ -90,19 +90,15 @@ async function assertCommandWorks(t: test.Test, cwd: string, command: string): P
   t.ok(allowedStatuses.includes(status) && stdout !== '', `${command} ${stderr}`);
 }
 
-async function assertAllCommandsWork(t: test.Test, cwd: string): Promise<void> {
+function listCommands(cwd: string): string[] {
   const inLessons = pagesIn('chapters/').map(readPackageFile).flatMap(findCommands);
   const inHeaders = ['exercise.ts', 'bug.ts'].flatMap((file) =>
     findCommands(readFileSync(join(cwd, 'chapters/03-voting', file), 'utf8')),
   );
-  t.ok(inLessons.includes('run 01-roles'), 'the commands of the lessons are found');
 
   // One generator writes `watch N` into every lesson, so the header's `watch 3` stands for them.
   const toRun = inLessons.filter((command) => isNightly || !/^watch \d+$/.test(command));
-
-  for (const command of new Set([...toRun, ...inHeaders, ...listWalkthroughCommands()])) {
-    await assertCommandWorks(t, cwd, command);
-  }
+  return [...new Set([...toRun, ...inHeaders, ...listWalkthroughCommands()])];
 }
 
 const solution = solutionText(chapterNamed('08-persistence'));
@@ -115,7 +111,9 @@ test('the commands of the lessons and the walkthroughs work in a checkout', asyn
   }
   setUpReaderFiles(checkout, solution);
 
-  await assertAllCommandsWork(t, checkout);
+  for (const command of sampleUnlessNightly(listCommands(checkout), 1)) {
+    await assertCommandWorks(t, checkout, command);
+  }
 });
 
 test('the commands of the lessons and the walkthroughs work in a project', async (t) => {
@@ -124,6 +122,8 @@ test('the commands of the lessons and the walkthroughs work in a project', async
     .replaceAll("'../../", "'raft-notebook/")
     .replaceAll("'../", "'raft-notebook/chapters/");
   setUpReaderFiles(project, solutionWithPackageImports);
+  const commands = listCommands(project);
 
-  await assertAllCommandsWork(t, project);
+  t.ok(commands.includes('run 01-roles'), 'the commands of the lessons are found');
+  for (const command of commands) await assertCommandWorks(t, project, command);
 });

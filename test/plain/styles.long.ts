@@ -4,11 +4,10 @@
 
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
-import { computeVerdict } from '../../lib/grader/judge/judge.ts';
-import { planRuns } from '../../lib/grader/judge/plans.ts';
 import { bugs } from '../bugs/bugs.ts';
 import { recordOf } from '../bugs/results.ts';
-import { isNightly } from '../tiers.ts';
+import { gradeByRuns, runsNamed } from '../lib/trials/some-runs.ts';
+import { isNightly, sampleUnlessNightly } from '../tiers.ts';
 import { hosts } from './family/hosts.ts';
 import { assignmentFor } from './family/marks.ts';
 import { nodeWith } from './family/node.ts';
@@ -17,9 +16,7 @@ import { inStyle, styles } from './styles.ts';
 
 /** Plays those of the grader's runs that `isPlayed` selects, and lists all that goes wrong. */
 function listFailures(assignment, node, isPlayed) {
-  const gradingSeed = 1;
-  const plans = planRuns(assignment, gradingSeed).filter(isPlayed);
-  const verdict = computeVerdict(assignment, node, gradingSeed, { plans });
+  const { verdict } = gradeByRuns(assignment.name, node, isPlayed);
 
   const brokenChecks = [verdict.unsafe, ...verdict.departures].map(
     (failure) => failure?.violation?.property ?? failure?.harm,
@@ -30,6 +27,11 @@ function listFailures(assignment, node, isPlayed) {
 
 /** Selects one run of each script. */
 const hasFirstSeed = ({ seed }) => seed === 0;
+
+/** The nodes restart in the first runs of these scripts. */
+const hasRestarts = isNightly
+  ? hasFirstSeed
+  : runsNamed('power-failure 0', 'storms-with-restarts 0');
 
 const chapter11 = assignmentNamed('11-membership');
 
@@ -48,9 +50,11 @@ const correctNodes = [
 
 for (const { name, assignment, node } of correctNodes) {
   test(`the correct node of ${name} fails nothing in any style`, async (t) => {
-    const isPlayed = (plan) => isNightly || hasFirstSeed(plan);
+    for (const [index, [styleName, style]] of Object.entries(styles).entries()) {
+      // In CI, the styles take turns, so that each plays about half of the scripts.
+      const isPlayed = (plan, position) =>
+        isNightly || (hasFirstSeed(plan) && (position + index) % 2 === 0);
 
-    for (const [styleName, style] of Object.entries(styles)) {
       const failures = listFailures(assignment, inStyle(node, style), isPlayed);
 
       t.deepEqual(failures, [], styleName);
@@ -66,7 +70,7 @@ test('a node that starts with an empty snapshot gets it back after a crash', asy
     return { ...figure2.init(id, peers, saved), snapshot, lastApplied: snapshot.lastIncludedIndex };
   }
 
-  const failures = listFailures(assignmentNamed('figure-2'), { ...figure2, init }, hasFirstSeed);
+  const failures = listFailures(assignmentNamed('figure-2'), { ...figure2, init }, hasRestarts);
 
   t.deepEqual(failures, []);
 });
@@ -87,7 +91,7 @@ test('a node with membership changes gets back an empty snapshot without voters'
     },
   };
 
-  const failures = listFailures(chapter11, wrapper, hasFirstSeed);
+  const failures = listFailures(chapter11, wrapper, hasRestarts);
 
   t.deepEqual(failures, []);
 });
@@ -96,15 +100,19 @@ test('a faulty node fails the same checks and goals in every style', async (t) =
   // CI leaves out the faulty nodes that are built from our rules.
   const bugsToPlay = bugs.filter(({ node }) => isNightly || !node.rules);
 
-  for (const bug of bugsToPlay) {
+  for (const bug of sampleUnlessNightly(bugsToPlay, 3)) {
     // A witness is a run that is known to expose the bug, as script and seed: "relay 0".
     const { witnesses } = recordOf(bug);
     const assignment = assignmentNamed(bug.chapter);
     // `inStyle` needs a node with a log.
-    if (!witnesses || !assignment.rubric.abilities.commands || !bug.node.init('A', []).log) {
+    if (
+      witnesses.length === 0 ||
+      !assignment.rubric.abilities.commands ||
+      !bug.node.init('A', []).log
+    ) {
       continue;
     }
-    const isWitness = ({ script, seed }) => witnesses.includes(`${script.name} ${seed}`);
+    const isWitness = runsNamed(...witnesses);
     const originalFailures = listFailures(assignment, bug.node, isWitness);
 
     for (const [styleName, style] of Object.entries(styles)) {

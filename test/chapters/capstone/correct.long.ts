@@ -10,7 +10,9 @@ import { packageRoot, readPackageFile } from '../../../lib/files/root.ts';
 import { runCliIn } from '../../apps/cli/command.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';
-import { designOf } from '../../plain/family/design.ts';
+import { designOf, slownessOf } from '../../plain/family/design.ts';
+import { failuresOf } from '../../plain/family/marks.ts';
+import { nightlyTest } from '../../tiers.ts';
 
 /**
  * The choices of one correct Raft; test/plain/family/design.ts explains each. What matters here is
@@ -63,21 +65,31 @@ const bundleNode = (design: Design) =>
     write: false,
   }).outputFiles[0].text;
 
-const capstones = [
-  { file: 'raft.py', text: readPackageFile('test/cases/capstone/correct.py') },
-  { file: 'raft.ts', text: bundleNode(retriesBlindly) },
-];
+/** Grades a capstone with the command, and so in the sandbox. */
+function assertPassesEveryMilestone(t, file: string, text: string): void {
+  const project = createEmptyFolder(t);
+  runCliIn(project, ['init', '.']);
+  writeFileSync(join(project, 'capstone', file), text);
 
-for (const { file, text } of capstones) {
-  test(`a correct ${file} passes every milestone`, (t) => {
-    const project = createEmptyFolder(t);
-    runCliIn(project, ['init', '.']);
-    writeFileSync(join(project, 'capstone', file), text);
+  const { status, stdout, stderr } = runCliIn(project, ['grade', 'capstone', '--seed', '1']);
 
-    const { status, stdout, stderr } = runCliIn(project, ['grade', 'capstone', '--seed', '1']);
-
-    t.equal(status, 0, stderr || undefined);
-    t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
-    t.end();
-  });
+  t.equal(status, 0, stderr || undefined);
+  t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
 }
+
+test('a correct raft.py passes every milestone', (t) => {
+  assertPassesEveryMilestone(t, 'raft.py', readPackageFile('test/cases/capstone/correct.py'));
+  t.end();
+});
+
+// figure-2 has every run and every check of the milestones (see milestones.long.ts).
+test('a leader that retries after any rejection gets full marks for figure-2', (t) => {
+  t.equal(slownessOf(retriesBlindly), undefined, 'it has no excuse for missing a deadline');
+  t.deepEqual(failuresOf(retriesBlindly, 1), []);
+  t.end();
+});
+
+nightlyTest('a raft.ts with that leader passes every milestone', (t) => {
+  assertPassesEveryMilestone(t, 'raft.ts', bundleNode(retriesBlindly));
+  t.end();
+});
