@@ -9,13 +9,13 @@ import type { Suite } from '../../../lib/grader/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
-import { generousNode, tapOf } from './tape/tap-of.ts';
+import { tapOf } from './tape/tap-of.ts';
 
 const voting = chapterNamed('03-voting');
 
 const seed = 1;
 
-/** Our solution, but it votes for every candidate. `generousNode` is the same as source text. */
+/** Our solution, but it votes for every candidate. */
 const votesForEveryone = voting.node.without(
   'grant-vote',
   'has not voted for another candidate this term',
@@ -67,19 +67,6 @@ test('a test is over when it returns, unless its source shows that it calls `end
   t.deepEqual(verdicts, ['passed', 'passed', 'late', 'late', 'late']);
 });
 
-longTest('if the run of a test violates a check, the result names the faulty rule', async (t) => {
-  const suite: Suite = (addTest, start) =>
-    addTest('Two candidates', () => {
-      const run = start();
-      for (const id of ['A', 'B']) run.timeout(id);
-      run.settle();
-    });
-
-  const [result] = await runSuite(voting, suite, votesForEveryone, seed);
-
-  t.match(result.details, /The cause is in grant-vote/);
-});
-
 longTest('an undecided check earns no points, and says what to repair first', async (t) => {
   // `keeps` asserts that a check holds, and `broken` returns its violation, if there is one.
   const suite: Suite = (addTest) => {
@@ -88,10 +75,13 @@ longTest('an undecided check earns no points, and says what to repair first', as
     addTest('keeps', (inner) => keeps(inner, check));
     addTest('broken', (inner) => inner.equal(broken(check), undefined));
     addTest("the teacher's skip", (inner) => inner.skip('not this year'));
+    // Only if a run went on after the first violation would the node also elect two leaders.
+    addTest('breaks later', (inner) => keeps(inner, 'Election Safety'));
   };
 
-  const [withKeeps, withBroken, withSkip] = await runSuite(voting, suite, votesForEveryone, seed);
+  const results = await runSuite(voting, suite, votesForEveryone, seed);
 
+  const [withKeeps, withBroken, withSkip, breaksLater] = results;
   t.deepEqual(
     [withKeeps.status, withBroken.status, withSkip.status],
     ['failed', 'failed', 'passed'],
@@ -103,22 +93,22 @@ longTest('an undecided check earns no points, and says what to repair first', as
     /could not be completed.*Fix this problem first: .*"A vote counts for one candidate"/;
   t.match(withKeeps.verdict, advice);
   t.match(withBroken.details, advice);
+  t.match(breaksLater.verdict, advice);
 });
 
-longTest(
-  'without points, an undecided check is a SKIP in the TAP, and fails nothing',
-  async (t) => {
-    const tap = tapOf(
-      generousNode,
-      `test('keeps', (t) => keeps(t, 'Terms never decrease'));
-    test('broken', (t) => t.equal(broken('Terms never decrease'), undefined));`,
-    );
+longTest('without points, an undecided check is a SKIP, unless it breaks later', async (t) => {
+  const check = 'Terms never decrease';
 
-    t.match(tap, /^ok 1 "Terms never decrease" is undecided # SKIP/m);
-    // "ok 2 should be strictly equal", and after the totals, "# ok"
-    t.match(tap, /^ok 2 [^]*^# ok$/m);
-  },
-);
+  const tap = await tapOf(votesForEveryone, {
+    keeps: (inner, { keeps }) => keeps(inner, check),
+    broken: (inner, { broken }) => inner.equal(broken(check), undefined),
+    'breaks later': (inner, { keeps }) => keeps(inner, 'Election Safety'),
+  });
+
+  t.match(tap, /^ok 1 "Terms never decrease" is undecided # SKIP/m);
+  t.match(tap, /^ok 2 /m);
+  t.match(tap, /^not ok 3 shows no violation of "Election Safety"/m);
+});
 
 /** Runs one test that plays `script`, and returns the safety check that counts against the node. */
 async function findBrokenCheck(node, script, chapter = voting) {

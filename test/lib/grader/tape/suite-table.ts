@@ -1,9 +1,9 @@
-// Tape suites that a course might write, and what plain tape, `raft-notebook test` (no points), and
-// `raft-notebook grade` must do with each. suite-table.long.ts runs them. A row leaves out the
-// runners that would show nothing new. A hook is a callback of `test.onFinish` or `test.onFailure`,
-// and the totals are the last lines of TAP, such as "# pass  1". In the suites, `null.x` throws.
+// Tape suites that a course might write, and what must come of each, with and without points.
+// suite-table.long.ts runs them. A row leaves out the outcomes that would show nothing new. A hook
+// is a callback of `test.onFinish` or `test.onFailure`, and the totals are the last lines of TAP,
+// such as "# pass  1". In the suites, `null.x` throws.
 
-interface Outcome {
+interface ProcessOutcome {
   /** The exit code: 0 for success, 1 if a test fails, and 2 if the suite can't be run properly. */
   readonly status: number;
   /** Matches stdout. */
@@ -16,69 +16,56 @@ interface Outcome {
 
 export interface Row {
   /**
-   * The suite's source. It can use `test`, and `start`, which begins a run of chapter 1 with the
-   * submitted node. Only a test that calls `start` counts as using the submission.
+   * The suite's source, which can use `test`. With the command or for points, it can also use
+   * `start`, which begins a run of chapter 1. Only a test that calls that uses the submission.
    */
   readonly tests: string;
   /** Further files in the course's folder. By default, the test "mine" is worth 5 points. */
   readonly files?: Readonly<Record<string, string>>;
+  /** Whether the suite runs on the clock of fast-clock.ts. */
+  readonly hasFastClock?: true;
+  /** The outcome without points, or 'like tape' if it must agree with plain tape line by line. */
+  readonly unscored?: ProcessOutcome | 'like tape';
+  /** Whether that outcome depends on the whole command `test`, and not only on its runner. */
+  readonly usesCommand?: true;
   /**
-   * What `test` gets as its submission, instead of our solution. `idle.ts` is a node that does
+   * What the command gets as its submission, instead of our solution. `idle.ts` is a node that does
    * nothing, so `run.leader()` throws with it.
    */
   readonly submission?: 'idle.ts';
-  /** The exit code of plain tape, or 'same' if `test` must agree with it line by line. */
-  readonly tape?: number | 'same';
-  /** The outcome of `test`. */
-  readonly test?: Outcome;
   /**
-   * The outcome of `grade idle.ts`. Our built-in tests are worth nothing here, but they fail, so
-   * the exit code is 1 even with full points.
-   */
-  readonly grade?: Outcome;
-  /** The outcome of `grade --all` for two students, ada and bob, who both hand in `idle.ts`. */
-  readonly gradeAll?: Outcome;
-  /**
-   * Grading first tries a suite on our own solution. This is the verdict of each test in that trial
-   * ('passed', or why it fails), or the error with which the suite is refused.
+   * The verdict of each test on our solution, for points ('passed', or why it fails). A pattern
+   * matches all of the verdicts, or the error of a suite that can't be run.
    */
   readonly trial?: readonly string[] | RegExp;
+  /** The tests that the idle node passes for points, and the course's warnings. */
+  readonly scored?: { readonly passes: readonly string[]; readonly warns?: RegExp };
+  /** Why grading refuses the course, and what the reason must not mention. */
+  readonly refusal?: { readonly says: RegExp; readonly omits?: RegExp };
+  /** The outcome of `grade --all` for two students, ada and bob, who both hand in `idle.ts`. */
+  readonly gradeAll?: ProcessOutcome;
 }
 
 const loggingHooks = `test.onFinish(() => console.log('# my finish'));
   test.onFailure(() => console.log('# my failure'));`;
 const passingTest = `test('my test', async (t) => t.pass());`;
 
-/**
- * Makes the clock of a suite's process run 100 times as fast, so that the 5 seconds for which our
- * runner waits for a test or a hook pass quickly. Delays such as 20_000 ms outlast that wait.
- * `isFast` keeps the patch from being applied twice, since grading loads a suite repeatedly.
- */
-const fastClock = `if (!globalThis.isFast) {
-    const [interval, timeout, now] = [setInterval, setTimeout, performance.now.bind(performance)];
-    globalThis.setInterval = (run, ms) => interval(run, ms / 100);
-    globalThis.setTimeout = (run, ms) => timeout(run, ms / 100);
-    performance.now = () => now() * 100;
-    globalThis.isFast = true;
-  }`;
-
 /** A second test, which is still running when a short timer of the first one fires. */
 const slowNeighbor = `test('next', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`;
 
-// Files for the course's folder. With these points, "2 of 7" means that only "mine" has failed.
+// Files for the course's folder.
 const pointsForMineAndNext = {
   'points.json': '{ "01-roles": { "safety": 0, "mine": 5, "next": 2 } }',
 };
 const hidingMine = { 'course.json': '{ "hidden": ["01-roles/mine"] }' };
 
-const lateWarning = /01-roles\/mine fails on our solution.*after it had ended/;
-const hasNoTests = { status: 2, warns: /has no tests/ };
+const hasNoTests = /has no tests/;
 
 /** Matches the TAP comment that "mine" acted after its end, with a failure on the next line. */
 const lateCommentThenFailure =
   /^# "mine" made an assertion or threw an error after it had ended.*\nnot ok 1 /m;
 
-/** For these suites, `test` has the same assertions, totals, and exit code as plain tape. */
+/** Without points, these suites have the same assertions, totals, and exit code as plain tape. */
 const likeTape = {
   // Tape's features. Names and comments start with "my" if their lines are to be compared.
   'everything that passes': `${loggingHooks}
@@ -138,49 +125,47 @@ const likeTape = {
 const throwing: Record<string, Row> = {
   'a test that throws': {
     tests: `test('now', () => { throw new Error('why'); }); ${passingTest}`,
-    tape: 1,
     // "not ok 1 Error: why", and later "ok 2 (unnamed assert)"
-    test: { status: 1, prints: /^not ok 1 [^]*^ok 2 /m },
+    unscored: { status: 1, prints: /^not ok 1 [^]*^ok 2 /m },
     trial: ['why', 'passed'],
   },
   'a timer that throws during its test': {
     tests: `test('mine', (t) => { const run = start(); setTimeout(() => { run.leader(); t.end(); }); }); ${slowNeighbor}`,
     files: pointsForMineAndNext,
+    usesCommand: true,
     submission: 'idle.ts',
     // "not ok 1 Error: … no leader is established …", later "# next", and "# fail  1"
-    test: { status: 1, prints: /^not ok 1 [^]*^# next$[^]*^# fail +1$/m },
-    grade: { status: 1, prints: /2 of 7 points/ },
+    unscored: { status: 1, prints: /^not ok 1 [^]*^# next$[^]*^# fail +1$/m },
+    scored: { passes: ['next'] },
   },
   'a microtask that throws during its test': {
     tests: `test('mine', (t) => { t.plan(1); const run = start(); queueMicrotask(() => t.ok(run.leader())); }); ${slowNeighbor}`,
     files: pointsForMineAndNext,
-    grade: { status: 1, prints: /2 of 7 points/ },
+    scored: { passes: ['next'] },
   },
   'an error outside the tests, which may give away a hidden one': {
     tests: `setTimeout(() => { throw new Error('secret'); }, 10);
       test('mine', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`,
     files: hidingMine,
-    grade: { status: 2, warns: /threw an error outside its tests\./, omits: /secret/ },
+    refusal: { says: /threw an error outside its tests\./, omits: /secret/ },
   },
   'a todo that throws': {
     tests: `test('my todo', { todo: true }, () => null.x); ${passingTest}`,
-    tape: 1,
-    test: { status: 1 },
+    unscored: { status: 1 },
     trial: ["Cannot read properties of null (reading 'x')", 'passed'],
   },
   'a todo that fails, as a test, a subtest, or an assertion': {
     tests: `test('one', { todo: true }, async (t) => t.fail('a'));
       test('two', async (t) => t.test('inner', { todo: true }, async (s) => s.fail('b')));
       test('three', async (t) => t.fail('c', { todo: true }));`,
-    tape: 0,
-    test: { status: 1, prints: /^# fail +3$/m, omits: /TODO/ },
+    usesCommand: true,
+    unscored: { status: 1, prints: /^# fail +3$/m, omits: /TODO/ },
     trial: ['a', 'b', 'c'],
   },
   'a stray rejection, which fails only once': {
     tests: `test('stray', (t) => { Promise.reject(new Error('why')); setTimeout(() => { t.pass(); t.end(); }, 20); }); ${passingTest}`,
-    tape: 1,
     // "not ok 1 Error: why", later "ok 2 (unnamed assert)", and "# tests 2"
-    test: { status: 1, prints: /^not ok 1 [^]*^ok 2 [^]*^# tests 2$/m },
+    unscored: { status: 1, prints: /^not ok 1 [^]*^ok 2 [^]*^# tests 2$/m },
     trial: ['why', 'passed'],
   },
   'an error as a message, or from a teardown': {
@@ -193,37 +178,43 @@ const throwing: Record<string, Row> = {
 const usingHooks: Record<string, Row> = {
   'a hook that exits with its own code despite a timer': {
     tests: `setInterval(() => {}, 1000); test.onFinish(() => process.exit(5)); ${passingTest}`,
-    tape: 5,
-    test: { status: 5 },
+    usesCommand: true,
+    unscored: { status: 5 },
   },
   'a hook that throws': {
     tests: `test.onFinish(() => { throw new Error('my reason'); }); ${passingTest}`,
     // The totals count the error: "not ok 2 Error: my reason", and later "# fail  1".
-    test: { status: 1, prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m },
+    unscored: { status: 1, prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m },
     trial: ['passed'],
   },
   'a hook that throws later': {
     tests: `test.onFinish(async () => { await new Promise((done) => setTimeout(done)); throw new Error('my reason'); }); ${passingTest}`,
+    usesCommand: true,
     // As above. The error belongs to the hook, so no test is accused of acting after its end.
-    test: { status: 1, prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m, omits: /had ended/ },
+    unscored: {
+      status: 1,
+      prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m,
+      omits: /had ended/,
+    },
   },
   'a hook that goes on after the totals': {
-    tests: `${fastClock} test.onFinish(() => setTimeout(() => console.log('my hook'), 50_000)); ${passingTest}`,
+    hasFastClock: true,
+    tests: `test.onFinish(() => setTimeout(() => console.log('my hook'), 50_000)); ${passingTest}`,
     // "# pass  1", and later "my hook"
-    test: { status: 0, prints: /^# pass +1$[^]*^my hook$/m },
+    unscored: { status: 0, prints: /^# pass +1$[^]*^my hook$/m },
   },
   'a hook that exits with a failure after the totals': {
-    tests: `${fastClock} test.onFinish(() => setTimeout(() => process.exit(5), 20_000)); ${passingTest}`,
-    test: { status: 5 },
+    hasFastClock: true,
+    tests: `test.onFinish(() => setTimeout(() => process.exit(5), 20_000)); ${passingTest}`,
+    unscored: { status: 5 },
   },
   'hooks and tests without a body, where tests are worth points': {
     tests: `let isHooked = false; test.onFinish(() => null.x); test.onFailure(() => (isHooked = true)); test('gap');
       test('next', async (t) => t.fail()); test('mine', (t) => { start(); t.plan(1); t.test('inner'); t.notOk(isHooked); });`,
     files: { ...pointsForMineAndNext, 'course.json': '{ "solutionFails": ["01-roles/next"] }' },
-    grade: {
-      status: 1,
+    scored: {
       // "mine" passes, because the failure of "next" has not called the hook.
-      prints: /5 of 7 points/,
+      passes: ['mine'],
       // Four warnings, in this order: "`test.onFinish` is ignored in suites that are graded for
       // points.", the same for onFailure, 'The test "gap" has no body, …', the same for "inner".
       warns: /course\.js: `test.onFinish` is ignored[^]*onFailure[^]*"gap" has no body[^]*"inner"/,
@@ -231,7 +222,7 @@ const usingHooks: Record<string, Row> = {
   },
   'a suite that uses all of tape': {
     tests: `test.wait(); test.only('my choice', async (t) => t.pass()); test.getHarness(); test.run();`,
-    test: { status: 0 },
+    unscored: { status: 0 },
     trial: /would skip the other tests/,
   },
   'a harness, where tests are worth points': {
@@ -247,31 +238,30 @@ const usingHooks: Record<string, Row> = {
 /** Tests that hang, or wait for a long time. */
 const hanging: Record<string, Row> = {
   'a test that never ends, and leaves a timer running': {
-    tests: `${fastClock} test('hangs', () => { setInterval(() => {}, 1000); }); ${passingTest}`,
+    hasFastClock: true,
+    tests: `test('hangs', () => { setInterval(() => {}, 1000); }); ${passingTest}`,
     // "not ok 1 the test never ended: it must call `t.end()`, …", later "ok 2", and "# fail  1"
-    test: { status: 1, prints: /^not ok 1 the test never ended[^]*^ok 2 [^]*^# fail +1$/m },
+    unscored: { status: 1, prints: /^not ok 1 the test never ended[^]*^ok 2 [^]*^# fail +1$/m },
   },
   'a teardown that rejects': {
-    tests: `${fastClock} test('my test', (t) => { t.teardown(async () => null.x); t.end(); });`,
-    tape: 1,
-    test: { status: 1, prints: /^not ok 1 the test never ended: a teardown/m },
+    hasFastClock: true,
+    tests: `test('my test', (t) => { t.teardown(async () => null.x); t.end(); });`,
+    unscored: { status: 1, prints: /^not ok 1 the test never ended: a teardown/m },
   },
   'a timeout that lets a test wait for its timer': {
-    tests: `${fastClock} const wait = async (t) => { start(); await new Promise((done) => setTimeout(done, 20_000)); t.pass(); };
+    hasFastClock: true,
+    tests: `const wait = async (t) => { await new Promise((done) => setTimeout(done, 20_000)); t.pass(); };
       test('mine', { timeout: 1e8 }, wait); test('next', (t) => { t.timeoutAfter(1e8); t.test('inner', wait); });`,
-    files: pointsForMineAndNext,
-    test: { status: 0 },
-    grade: { status: 1, prints: /7 of 7 points/ },
+    unscored: { status: 0 },
+    trial: ['passed', 'passed'],
   },
-  // The idle node stays a follower, so the planned assertion never comes. With no timer left,
-  // the test must fail without waiting out its timeout.
+  // The planned assertion never comes. With no timer left, the test must fail without waiting out
+  // its timeout.
   'a timeout with nothing to wait for': {
-    tests: `${fastClock} test('mine', { timeout: 600_000 }, (t) => {
-      t.plan(1); const run = start(); run.timeout('A');
-      if (run.stateOf('A').role !== 'follower') t.pass(); });`,
-    submission: 'idle.ts',
-    test: { status: 1, prints: /^not ok 1 the test never ended/m },
-    grade: { status: 1, prints: /the test never ended/ },
+    hasFastClock: true,
+    tests: `test('mine', { timeout: 1e8 }, (t) => t.plan(1));`,
+    unscored: { status: 1, prints: /^not ok 1 the test never ended/m },
+    trial: /^the test never ended/,
   },
 };
 
@@ -280,58 +270,55 @@ const actingLate: Record<string, Row> = {
   'an assertion during the next test': {
     tests: `test('mine', async (t) => { start(); setTimeout(() => t.pass(), 10); }); ${slowNeighbor}`,
     files: pointsForMineAndNext,
-    tape: 1,
-    test: {
-      status: 1,
-      prints: lateCommentThenFailure,
-    },
-    grade: { status: 2, warns: lateWarning },
+    usesCommand: true,
+    unscored: { status: 1, prints: lateCommentThenFailure },
+    refusal: { says: /01-roles\/mine fails on our solution.*after it had ended/ },
   },
   'a late assertion that tape lets pass': {
     tests: `test('mine', (t) => { t.test('inner', async () => {}); setTimeout(() => t.pass(), 50); });`,
-    tape: 0,
-    test: { status: 1, prints: /^# "mine" made an assertion or threw an error after/m },
+    unscored: { status: 1, prints: /^# "mine" made an assertion or threw an error after/m },
   },
   "a late error that only a student's node causes": {
     tests: `test('mine', async (t) => { const run = start(); setTimeout(() => run.leader(), 10); }); ${slowNeighbor}`,
     files: pointsForMineAndNext,
+    usesCommand: true,
     submission: 'idle.ts',
-    test: {
-      status: 1,
-      prints: lateCommentThenFailure,
-    },
-    // The rows of ada and bob both have only the 2 points of "next".
-    gradeAll: { status: 1, prints: /ada +2\b[^]*bob +2\b/ },
+    unscored: { status: 1, prints: lateCommentThenFailure },
+    // The rows of ada and bob both have only the 2 points of "next". The warning is about our
+    // built-in tests, which are worth nothing here. They fail, so the exit code is 1.
+    gradeAll: { status: 1, prints: /ada +2\b[^]*bob +2\b/, warns: /worth 0 points/ },
   },
   'a late rejection in a hidden test': {
     tests: `test('mine', async () => { start(); new Promise((done) => setTimeout(done, 10)).then(() => null.x); });`,
     files: hidingMine,
-    grade: {
-      status: 2,
-      warns: /A hidden test of 01-roles .*made an assertion or threw an error after/,
+    refusal: {
+      says: /A hidden test of 01-roles .*made an assertion or threw an error after/,
       omits: /\bmine\b/,
     },
   },
   'an assertion that would come after the grading': {
-    tests: `test('mine', async (t) => { start(); setTimeout(() => t.fail(), 3_600_000); });`,
-    grade: { status: 2, warns: /leaves a timer running/ },
+    hasFastClock: true,
+    tests: `test('mine', async (t) => { start(); setTimeout(() => t.fail(), 1e11); });`,
+    refusal: { says: /leaves a timer running/ },
   },
   'a failure after a timeout': {
     tests: `test('my test', (t) => { t.timeoutAfter(1); test.onFinish(() => setTimeout(t.fail)); });`,
-    tape: 1,
-    test: { status: 1 },
+    unscored: { status: 1 },
   },
   'a failure after the totals': {
-    tests: `${fastClock} test('mine', async (t) => { t.pass(); setTimeout(() => t.fail('the real failure'), 20_000); });`,
-    tape: 1,
+    hasFastClock: true,
+    tests: `test('mine', async (t) => { t.pass(); setTimeout(() => t.fail('the real failure'), 20_000); });`,
     // The comment that "mine" acted after its end, and later:
     // Bail out! The suite failed after its totals were printed: … the real failure
-    test: { status: 1, prints: /^# "mine" made an assertion[^]*^Bail out! .*the real failure$/m },
+    unscored: {
+      status: 1,
+      prints: /^# "mine" made an assertion[^]*^Bail out! .*the real failure$/m,
+    },
   },
   'a test that is added after the totals': {
-    tests: `${fastClock} ${passingTest} setTimeout(() => { ${passingTest} }, 20_000);`,
-    tape: 1,
-    test: { status: 1 },
+    hasFastClock: true,
+    tests: `${passingTest} setTimeout(() => { ${passingTest} }, 20_000);`,
+    unscored: { status: 1 },
   },
 };
 
@@ -339,38 +326,40 @@ const actingLate: Record<string, Row> = {
 const unusable: Record<string, Row> = {
   'a wait, and no tests': {
     tests: 'test.wait(); test.run();',
-    tape: 0,
-    test: hasNoTests,
-    grade: hasNoTests,
+    unscored: { status: 2, warns: hasNoTests },
+    refusal: { says: hasNoTests },
   },
-  'a wait, and nothing else': { tests: 'test.wait();', test: hasNoTests },
+  'a wait, and nothing else': { tests: 'test.wait();', unscored: { status: 2, warns: hasNoTests } },
   'a wait that never ends': {
     tests: `test.wait(); ${passingTest}`,
-    test: { status: 2, warns: /never calls `test\.run\(\)`/ },
+    usesCommand: true,
+    unscored: { status: 2, warns: /never calls `test\.run\(\)`/ },
   },
   'a missing fixture': {
     tests: `test.wait(); require('node:fs/promises').readFile('cases.json').then(() => test.run());`,
-    tape: 1,
     // Node.js's error about the missing file: "ENOENT: … 'cases.json'"
-    test: { status: 2, warns: /ENOENT.*cases\.json/ },
-    grade: hasNoTests,
+    unscored: { status: 2, warns: /ENOENT.*cases\.json/ },
+    refusal: { says: hasNoTests },
   },
   'a folder for runs that cannot be written': {
     tests: `test('mine', async (t) => { start().timeout('A'); t.fail(); });`,
     // The run of a failing test is saved in the folder `graded`, but a file is in its way.
     files: { graded: 'This is a file.' },
+    usesCommand: true,
     // The totals ("# fail  1") still appear, besides Node.js's error: "ENOTDIR: … graded…"
-    test: { status: 2, prints: /^# fail +1$/m, warns: /ENOTDIR.*graded/ },
+    unscored: { status: 2, prints: /^# fail +1$/m, warns: /ENOTDIR.*graded/ },
   },
   'an exit before any test': {
     tests: `${passingTest} process.exit(0);`,
     submission: 'idle.ts',
-    test: { status: 1 },
+    usesCommand: true,
+    unscored: { status: 1 },
   },
   'an exit before the submission is used': {
     tests: likeTape['a test that exits after its end'],
     submission: 'idle.ts',
-    test: { status: 1, prints: /No test used the submission/ },
+    usesCommand: true,
+    unscored: { status: 1, prints: /No test used the submission/ },
   },
 };
 
@@ -381,9 +370,8 @@ const ignoringSubmission: Record<string, Row> = {
       test('mine', async (t) => t.ok(new Run(solution(1), { nodes: ['A', 'B', 'C'], seed: 1 }).leader()));
       test('next', async () => start().runFor(10)); test('free', async () => {});`,
     files: { 'points.json': '{ "01-roles": { "safety": 0, "mine": 5, "next": 2, "free": 0 } }' },
-    grade: {
-      status: 2,
-      warns: /01-roles\/mine is worth points, but passes even on a node that throws/,
+    refusal: {
+      says: /01-roles\/mine is worth points, but passes even on a node that throws/,
       // "next" uses the submission, and "free" is worth nothing.
       omits: /(next|free) is worth points/,
     },
@@ -391,9 +379,8 @@ const ignoringSubmission: Record<string, Row> = {
   'an empty hidden test': {
     tests: `test('mine', async () => {});`,
     files: hidingMine,
-    grade: {
-      status: 2,
-      warns: /A hidden test of 01-roles .* passes even on a node that throws/,
+    refusal: {
+      says: /A hidden test of 01-roles .* passes even on a node that throws/,
       omits: /\bmine\b/,
     },
   },
@@ -401,8 +388,13 @@ const ignoringSubmission: Record<string, Row> = {
 
 export const rows: Record<string, Row> = {
   ...Object.fromEntries(
-    Object.entries(likeTape).map(([name, tests]) => [name, { tests, tape: 'same' }]),
+    Object.entries(likeTape).map(([name, tests]) => [name, { tests, unscored: 'like tape' }]),
   ),
+  'passing tests and then an exit, under the whole command': {
+    tests: `${likeTape['everything that passes']} ${likeTape['a test that exits after its end']}`,
+    usesCommand: true,
+    unscored: 'like tape',
+  },
   ...throwing,
   ...usingHooks,
   ...hanging,

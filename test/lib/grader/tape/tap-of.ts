@@ -1,26 +1,26 @@
-// Runs a few tape tests on a node of chapter 3, as the command `test` does, and returns their TAP.
-// The code behind that command hands its process to tape, so each call starts a new process.
+// Runs a few tape tests without points, and returns their TAP. The command `test` hands its whole
+// process to tape. This gives the same helpers a harness of their own, so it needs no process.
 
-import { spawnSync } from 'node:child_process';
-import { packageRoot } from '../../../../lib/files/root.ts';
+import { once } from 'node:events';
+import test from 'tape';
+import { Causes } from '../../../../lib/grader/tape/causes.ts';
+import { createSuiteHelpers } from '../../../../lib/grader/tape/under-test.ts';
+import { chapterNamed } from '../../../support.ts';
 
 /**
- * Both arguments are source text. `node` is an expression that can use `ours`, our solution.
- * `tests` can use `test`, and the functions of `underTest`.
+ * `tests` maps each title to a function, which gets tape's `t` and the helpers of `underTest` for
+ * this node of chapter 3. The comments that list the causes come last.
  */
-export function tapOf(node: string, tests: string): string {
-  const script = `const { underTest } = require('raft-notebook');
-    const { startSuiteInTape } = require('./lib/grader/tape/run-suite.ts');
-    const { assignmentNamed } = require('./chapters/teaching/assignments.ts');
-    const voting = assignmentNamed('03-voting');
-    const ours = voting.node;
-    const suite = (test) => {
-      const { start, keeps, broken, survives } = underTest(3);
-      ${tests}
-    };
-    startSuiteInTape(() => {}, voting, suite, ${node}, 1, { onTap: (text) => process.stdout.write(text) });`;
-  return spawnSync(process.execPath, ['-e', script], { cwd: packageRoot, encoding: 'utf8' }).stdout;
-}
+export async function tapOf(node, tests, source?): Promise<string> {
+  const causes = new Causes();
+  const subject = { node, seed: 1, explains: true, causes, source };
+  const helpers = createSuiteHelpers(chapterNamed('03-voting'), () => subject);
 
-/** A `node` argument for `tapOf`: our solution, but it votes for every candidate. */
-export const generousNode = `ours.without('grant-vote', 'has not voted for another candidate this term')`;
+  const harness = test.createHarness({ exit: false });
+  let tap = '';
+  const stream = harness.createStream().on('data', (text) => (tap += text));
+  for (const [title, body] of Object.entries(tests)) harness(title, async (t) => body(t, helpers));
+  await once(stream, 'end');
+
+  return tap + causes.formatComments();
+}
