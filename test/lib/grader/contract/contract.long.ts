@@ -11,11 +11,11 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { ProcessNode } from '../../../../lib/grader/child-process/process-node.ts';
-import { graded } from '../../../../tools/zoo.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { findGraderProblem } from './malformed.ts';
+import { listAccusations, planSampleRuns } from '../witness.ts';
 
 const folder = createFolderWith({});
 
@@ -94,6 +94,8 @@ test('a node that counts from 0 in its state or in an effect is told to count fr
   t.end();
 });
 
+const dummyAdvice = /^the log starts with a dummy entry, which is not allowed/;
+
 test('a log with a dummy entry is told to leave it out, however the entry is spelled', (t) => {
   const dummies = [
     '{"term": 0, "command": None}',
@@ -106,7 +108,7 @@ test('a log with a dummy entry is told to leave it out, however the entry is spe
   for (const dummy of dummies) {
     const advice = adviceForPython(withDummy(dummy));
 
-    t.match(advice, /^the log starts with a dummy entry, which is not allowed/, dummy);
+    t.match(advice, dummyAdvice, dummy);
   }
   t.end();
 });
@@ -115,10 +117,7 @@ test('if only elections are graded, index 0 and a dummy are allowed, unless it i
   t.equal(adviceForPython(zeroBased, 'capstone-elect'), undefined);
   t.equal(adviceForPython(withDummy('{"term": 0}'), 'capstone-elect'), undefined);
   // The grader can't read None as an entry at all.
-  t.match(
-    adviceForPython(withDummy('None'), 'capstone-elect'),
-    /^the log starts with a dummy entry, which is not allowed/,
-  );
+  t.match(adviceForPython(withDummy('None'), 'capstone-elect'), dummyAdvice);
   t.end();
 });
 
@@ -175,9 +174,10 @@ const withHarmlessHabits = (node) => ({
 });
 
 test('an extra field in each entry and an undefined leaderId fail no test', (t) => {
-  const { failed } = graded({ chapter: 'figure-2', node: withHarmlessHabits(figure2) });
+  const assignment = assignmentNamed('figure-2');
+  const plans = planSampleRuns(assignment);
 
-  t.deepEqual(failed, []);
+  t.deepEqual(listAccusations(assignment, withHarmlessHabits(figure2), plans), []);
   t.end();
 });
 

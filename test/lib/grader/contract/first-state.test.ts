@@ -5,11 +5,9 @@ import test from 'tape';
 import { ValidatingNode } from '../../../../lib/grader/contract/contract.ts';
 import { chapterNamed } from '../../../support.ts';
 
-const roles = chapterNamed('01-roles');
-
 /** Starts a node A whose `init` returns this state, and has the grader validate it. */
-function startNodeWith(state) {
-  const node = new ValidatingNode({ ...roles.node, init: () => state }, roles);
+function startNodeWith(state, chapter = chapterNamed('01-roles')) {
+  const node = new ValidatingNode({ ...chapter.node, init: () => state }, chapter);
   node.init('A', []);
 }
 
@@ -17,6 +15,20 @@ test('a Go struct without JSON tags is told to rename its fields, not that it la
   const capitalized = { ID: 'A', Role: 'follower', Peers: [] };
 
   t.throws(() => startNodeWith(capitalized), /rename `Role` to `role`/);
+  t.end();
+});
+
+test('a state is told the one field that it capitalizes, or leaves out because it is null', (t) => {
+  const voting = chapterNamed('03-voting');
+  const follower = { id: 'A', role: 'follower', peers: [] };
+  const withoutJsonTag = { ...follower, CurrentTerm: 0, votedFor: null };
+  const withOmitEmpty = { ...follower, currentTerm: 0 };
+
+  t.throws(
+    () => startNodeWith(withoutJsonTag, voting),
+    /the state has no field `currentTerm`; rename `CurrentTerm` to `currentTerm`/,
+  );
+  t.throws(() => startNodeWith(withOmitEmpty, voting), /`votedFor`, even if it is null/);
   t.end();
 });
 

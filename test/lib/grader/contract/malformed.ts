@@ -91,13 +91,20 @@ function collectKinds(assignment) {
   if (kindsByAssignment.has(assignment)) return kindsByAssignment.get(assignment);
 
   const found = new Set();
+  const seenShapes = new Set();
   const recordingNode = {
     init: assignment.node.init,
     step(state, event) {
       const result = assignment.node.step(state, event);
-      const output = throughJson({ state: result.state, effects: result.effects });
+      const json = JSON.stringify({ state: result.state, effects: result.effects });
+
+      // Most outputs differ from an earlier one only in numbers, as in `"term":2`.
+      const shape = json.replace(/":\d+/g, '');
+      if (seenShapes.has(shape)) return result;
+      seenShapes.add(shape);
+
       // One peer stands for all, so `state.nextIndex.C` counts as `state.nextIndex.A`.
-      for (const [kind] of pathsIn(output)) found.add(kind.replace(/\.[A-G]\b/, '.A'));
+      for (const [kind] of pathsIn(JSON.parse(json))) found.add(kind.replace(/\.[A-G]\b/, '.A'));
       return result;
     },
   };

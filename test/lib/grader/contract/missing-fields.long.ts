@@ -9,6 +9,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { packageRoot } from '../../../../lib/files/root.ts';
+import { isNightly } from '../../../tiers.ts';
 import { withRenamedFields } from './renamed.ts';
 
 /** Maps the place of each field in the tables of docs/protocol.md to `{ isOptional }`. */
@@ -37,7 +38,7 @@ const assignment = assignmentNamed('11-membership');
  */
 function judgeRenamedNode(isRenamed, plans) {
   const node = withRenamedFields(assignment.node, isRenamed);
-  const verdict = computeVerdict(assignment, node, 1, { plans });
+  const verdict = computeVerdict(assignment, node, 1, { plans, stopsAtFailure: !isNightly });
 
   // `contract` is the advice about a missing or malformed field.
   const { contract, unsafe, exhausted, missed, departures } = verdict;
@@ -74,9 +75,11 @@ test('a node that renames any one field passes or is told that field, and is not
     ({ script, seed }) => seed === 0 && scripts.includes(script.name),
   );
   t.ok(documentedFields.size > 50, 'the tables in the docs were found');
+  // The test above renames the optional fields all at once.
+  const fields = [...documentedFields].filter(([, { isOptional }]) => isNightly || !isOptional);
 
-  for (const [place, { isOptional }] of documentedFields) {
-    const { isAccused, says } = judgeRenamedNode((candidate) => candidate === place, plans);
+  for (const [place, { isOptional }] of fields) {
+    const { isAccused, says } = judgeRenamedNode((each) => each === place, plans);
 
     const [, fieldName] = place.split('.');
     const passes = says === undefined;

@@ -135,38 +135,17 @@ const pythonSlips: Slip[] = [
   },
 ];
 
-/** The compiler's error about this typo must be shown, whatever other files are in the folder. */
-const goTypo = {
-  edit: ['m.CurrentTerm++', 'm.CurentTerm++'],
-  // "./raft.go:119:5: m.CurentTerm undefined …"
-  says: /raft.go:LINE.*CurentTerm/,
-};
-
 const goSlips: Slip[] = [
   {
-    name: 'a typo, with a backup of the file in the same folder',
-    ...goTypo,
-    otherFiles: { 'old.go': correctSource.go.replace('func main', 'func oldMain') },
-  },
-  {
-    name: 'a typo, with a file of another package in the same folder',
-    ...goTypo,
-    otherFiles: { 'lab.go': 'package raft\ntype ApplyMsg struct{}' },
-  },
-  {
-    name: 'a typo, with a snippet that has no package in the same folder',
-    ...goTypo,
-    otherFiles: { 'notes.go': 'func oldStep() {\n}' },
-  },
-  {
-    name: 'a votedFor that is omitted when it is null',
-    edit: ['"votedFor"`', '"votedFor,omitempty"`'],
-    says: /`votedFor`, even if it is null/,
-  },
-  {
-    name: 'a field without a JSON tag',
-    edit: ['`json:"currentTerm"`', ''],
-    says: /the state has no field `currentTerm`; rename `CurrentTerm` to `currentTerm`/,
+    name: 'a typo, despite a backup, a file of another package, and a snippet in its folder',
+    edit: ['m.CurrentTerm++', 'm.CurentTerm++'],
+    // "./raft.go:119:5: m.CurentTerm undefined …"
+    says: /raft.go:LINE.*CurentTerm/,
+    otherFiles: {
+      'old.go': correctSource.go.replace('func main', 'func oldMain'),
+      'lab.go': 'package raft\ntype ApplyMsg struct{}',
+      'notes.go': 'func oldStep() {\n}',
+    },
   },
   {
     name: 'a write to a nil map',

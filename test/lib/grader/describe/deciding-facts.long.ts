@@ -15,16 +15,13 @@ import type { Snapshots } from '../../../../chapters/10-snapshots/state.ts';
 import { elect } from '../../../../chapters/08-persistence/scenarios/lead.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { leaderCompleteness } from '../../../../lib/checks/properties/log.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { readsAfterElection } from '../../../../lib/trials/safety/reads-after-election.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { solveExercise } from '../../../chapters/solve-exercise.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
-import { loadExercise } from '../../../bugs/edited.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
+import { explainExercise, planNamedRuns } from '../witness.ts';
 
 test('a new leader whose read waits only for the next heartbeat is told of a stale read', (t) => {
   // The correct rule takes a read only once the leader has committed an entry of its own term, and
@@ -38,9 +35,7 @@ test('a new leader whose read waits only for the next heartbeat is told of a sta
     },
   });
   const node = replacing(clients, waitsForHeartbeat);
-  const plans = planRuns(assignmentNamed('09-clients'), 1).filter(
-    ({ script }) => script.name === readsAfterElection.name,
-  );
+  const plans = planNamedRuns(assignmentNamed('09-clients'), readsAfterElection.name);
 
   const problems = plans.map(
     ({ seed }) => playTrial(readsAfterElection, node, seed, [linearizability], {}).problem,
@@ -115,32 +110,19 @@ test('if a leader has a membership change in place of a committed entry, that ch
   t.end();
 });
 
-/**
- * Grades an exercise in which `codeByRule` replaces the todos of some rules, and the other rules
- * are correct. Returns the explanation of the main failure.
- */
-async function gradeExercise(chapterName, codeByRule) {
-  const chapter = assignmentNamed(chapterName);
-  const text = solveExercise(chapter, writeExercise(chapter, codeByRule));
-  const node = await loadExercise(chapter, text);
-
-  function findMainFailure(options) {
-    const { results } = assessNode(chapter, node, 1, options).explained();
-    return results.find(({ isMain }) => isMain);
-  }
-
-  // The full grading is slow, so it runs only if the smoke test finds nothing.
-  const failure = findMainFailure(buildSmokeTestOptions(chapter)) ?? findMainFailure({});
-  return `${failure.verdict} ${failure.details}`;
-}
-
 test('a read that relies on earlier heartbeats is told that their round began too early', async (t) => {
   // The correct action starts a new round of heartbeats. This one settles for the current round.
   const condition = 'true';
   const action =
     'me.waitingReads = [...me.waitingReads, { command: request.command, ...whose(request), readIndex: me.commitIndex, round: me.round }]';
+  const chapter = assignmentNamed('09-clients');
+  const withMistake = writeExercise(chapter, { 'read-by-index': [condition, action] });
 
-  const explanation = await gradeExercise('09-clients', { 'read-by-index': [condition, action] });
+  const { text } = await explainExercise(
+    chapter,
+    solveExercise(chapter, withMistake),
+    'found-by-search 0',
+  );
 
-  t.match(explanation, /reply to round 1, but that round began before the read arrived/);
+  t.match(text, /reply to round 2, but that round began before the read arrived/);
 });

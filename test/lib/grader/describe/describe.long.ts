@@ -7,24 +7,30 @@ import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.t
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
 import { renderProblem } from '../../../../lib/grader/render/render.ts';
 import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { layOutProblem } from '../../../../lib/grader/render/screen.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
 import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
+import { explainExercise, explainWitness } from '../witness.ts';
 
 const voting = assignmentNamed('03-voting');
 const solution = solutionText(voting);
 const todoImport = "import { todo } from '../../lib/exercise/todo.ts';\n";
 
-/** Grades an exercise with this text, and returns its first problem. */
-async function findProblem(text: string, chapter = voting) {
-  const submitted = buildSubmittedFromText(chapter, text);
+/** Returns the problem of an exercise with this text in a run that exposes its mistake. */
+async function findProblem(text: string, run: string, chapter = voting) {
+  const { problem } = await explainExercise(chapter, text, run);
+  return problem;
+}
+
+/** Grades an exercise as a job does, which also finds the line at which a step fails. */
+async function findProblemInJob(text: string) {
+  const submitted = buildSubmittedFromText(voting, text);
   const { results } = await judgeJob({
     kind: 'runs',
-    chapter: chapter.name,
+    chapter: voting.name,
     seed: 1,
     skipsSandbox: true,
     submitted,
@@ -55,7 +61,7 @@ test('a wrong condition is shown with its values and helpers', async (t) => {
     'function isFree(me) {\n  return isAny(me.votedFor);\n}\nconst isAny = (vote) => vote !== 0;\n';
   const text = rules + helpers;
 
-  const problem = await findProblem(text);
+  const problem = await findProblem(text, 'recovery 7');
   const screen = drawScreen(problem);
 
   assertExcerptsAreFrom(t, problem, text);
@@ -79,7 +85,7 @@ test('a throw is shown with its message, its line, and the line of its caller', 
   const throwingHelper = "function vote() {\n  throw new Error('oops');\n}\n";
   const text = solution.replace('me.votedFor = me.id;', 'vote();') + throwingHelper;
 
-  const problem = await findProblem(text);
+  const problem = await findProblemInJob(text);
 
   assertExcerptsAreFrom(t, problem, text);
   // ✗ A node fails in a step: oops
@@ -95,7 +101,7 @@ test('a throw is shown with its message, its line, and the line of its caller', 
 test('a forbidden use of the clock is shown with its line', async (t) => {
   const text = solution.replace('me.votedFor = me.id;', '$& Date.now();');
 
-  const problem = await findProblem(text);
+  const problem = await findProblemInJob(text);
 
   assertExcerptsAreFrom(t, problem, text);
   // ✗ the node violates the contract: Date cannot be used: a node has no clock. …
@@ -111,7 +117,7 @@ test("if a wrong helper keeps a rule from reaching its todo, the student's condi
     .replace(/function majorityIndex.*/, '$&\n  if (me.id) return 0;');
   const text = todoImport + rules;
 
-  const problem = await findProblem(text, chapter);
+  const problem = await findProblem(text, 'replicates 0', chapter);
   const screen = drawScreen(problem);
 
   assertExcerptsAreFrom(t, problem, text);
@@ -125,8 +131,7 @@ test('for a node without rules, the code that handles the event is shown', (t) =
   const text = nodeAfter(1).replace(/const isFree = .*/, 'const isFree = true;');
   const source = { file: 'node.ts', text };
 
-  const { results } = assessNode(milestones[0], loaded(text), 1, { source }).explained();
-  const { problem } = results.find(({ isMain }) => isMain);
+  const { problem } = explainWitness(milestones[0], loaded(text), 'recovery 2', { source });
 
   assertExcerptsAreFrom(t, problem, text);
   // node.ts:73 handles RequestVote
@@ -190,7 +195,7 @@ test('for a missing condition, the values are shown, but only the answer names i
   const condition = 'the reply is from the current term';
   const text = solution.replace(RegExp(`'${condition}': .*`), '');
 
-  const problem = await findProblem(text);
+  const problem = await findProblem(text, 'recovery 5');
   const screen = drawScreen(problem).replace(/\s+/g, ' ');
 
   assertExcerptsAreFrom(t, problem, text);
@@ -212,7 +217,7 @@ test('for a missing no-op, the facts show the election, and only the answer has 
   const chapter = assignmentNamed('06-partitions');
   const text = solutionText(chapter).replace(/me\.log = .*noOp.*/, '');
 
-  const { says, facts, answer } = await findProblem(text, chapter);
+  const { says, facts, answer } = await findProblem(text, 'inherited-entries 0', chapter);
 
   // `says` names the leader that is stuck: "… The leader C has …".
   const [, leader] = /\. The leader (\w) has/.exec(says) ?? [];
@@ -233,7 +238,7 @@ test("the facts report the conditions that the student wrote, and not the exerci
     .replace(/'the reply is from the current term': .*/, "'it counts': () => true,")
     .replace("'the vote was granted'", "'is a yes'");
 
-  const problem = await findProblem(text);
+  const problem = await findProblem(text, 'recovery 5');
   const screen = drawScreen(problem);
 
   assertExcerptsAreFrom(t, problem, text);

@@ -10,25 +10,15 @@ import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
 import { describeViolationFacts } from '../../../../lib/checks/property.ts';
 import { neededSnapshotsAreInstalled } from '../../../../lib/checks/requirements/snapshots.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { marksRightStep } from '../../../bugs/right-step.ts';
 import { textbookNode } from '../../../plain/family/textbook.ts';
 import { chapterNamed } from '../../../support.ts';
+import { explainWitness } from '../witness.ts';
 
 const withSnapshots = withFeatures(['snapshots']);
-
-/** Plays the runs whose "<script> <seed>" matches. Returns the main failure and its diagnosis. */
-function explainFailure(assignment, node, runs: RegExp) {
-  const plans = planRuns(assignment, 1).filter(({ script, seed }) =>
-    runs.test(`${script.name} ${seed}`),
-  );
-  const assessment = assessNode(assignment, node, 1, { plans, stopsAtFailure: true });
-  const { results, diagnosis } = assessment.explained();
-  return { ...results.find(({ isMain }) => isMain), diagnosis };
-}
 
 /** The node, except that it installs no snapshot if its own log is longer. */
 const trustingLongerLog = (correct) => ({
@@ -48,10 +38,10 @@ test('a follower that refuses a snapshot that it needs has that step marked', (t
     const correct = textbookNode(['snapshots'], { charactersPerChunk, entriesPerSnapshot: 4 });
     const faulty = trustingLongerLog(correct);
 
-    const { verdict, details, diagnosis } = explainFailure(
+    const { verdict, details, diagnosis } = explainWitness(
       withSnapshots,
       faulty,
-      /^storms-with-restarts 2$/,
+      'storms-with-restarts 2',
     );
 
     // "… C needs the snapshot: its log has an entry of term 1 at index 4, where the snapshot ends
@@ -156,9 +146,8 @@ test('a node with PreVote that ignores a stale leader is told that it can be shu
   const chapter = chapterNamed('07-prevote');
   const correct = chapter.node;
   const faulty = ignoringStaleLeaders(correct);
-  const runsWithSeedZero = / 0$/;
 
-  const { details } = explainFailure(chapter, faulty, runsWithSeedZero);
+  const { details } = explainWitness(chapter, faulty, 'recovery 1');
 
   t.match(
     details,

@@ -4,65 +4,36 @@
 import test from 'tape';
 import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
-import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
+import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { appliesAtOnce } from '../../../../chapters/04-replication/teaching/rubric.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
 import { describeUnchargedFailure } from '../../../../lib/grader/describe/sentences.ts';
-import { describeSharedVariable } from '../../../../lib/grader/describe/variables.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
+import { explainExercise, explainWitness } from '../witness.ts';
 
 const voting = assignmentNamed('03-voting');
 
-/** Collects the texts that a student can read about these results. */
-function collectTexts(results) {
-  const { verdict, details, problem } = results.find(({ isMain }) => isMain);
-  const attacks = results.flatMap((result) => result.attacks ?? []);
-  const lostAttack = attacks.find((attack) => attack.problem);
-  const notes = JSON.stringify(results.map((result) => result.notes));
-  return {
-    // What `grade` prints about the worst failure, without and with the notes on all tests.
-    full: `${verdict}\n${details}`,
-    fullWithNotes: notes + verdict + details,
-    // What `watch` shows about the worst failure, and about the first lost attack.
-    steps: layOutSteps(problem.steps ?? [], 80).join('\n'),
-    facts: problem.facts.join('\n'),
-    attackFacts: lostAttack?.problem.facts.join('\n'),
-  };
-}
+/** Writes a correct exercise for chapter 3, with other code for the todos of some rules. */
+const writeVotingExercise = (codeByRule = {}) =>
+  writeExercise(voting, { ...student(() => true), ...codeByRule });
 
-/**
- * Grades a correct exercise for chapter 3 with two kinds of changes. `codeByRule` has other code
- * for the todos of some rules, in order. `edit` then changes the text of the whole file.
- */
-async function gradeVotingExercise(codeByRule, edit = (text: string) => text) {
-  const correctCode = student(() => true);
-  const text = edit(writeExercise(voting, { ...correctCode, ...codeByRule }));
-  const file = `${createFolderWith({ 'exercise.ts': text })}/exercise.ts`;
-  const { exercises } = await openSubmissionAtPath(file, { chapters: [voting] });
-  const [{ submitted }] = exercises.values();
-
+/** Grades an exercise with all runs and attacks. `notes` has the notes on all tests. */
+async function gradeVotingExercise(text: string) {
+  const submitted = buildSubmittedFromText(voting, text);
   const job = { kind: 'runs', chapter: voting.name, seed: 1, submitted, skipsSandbox: true };
   const { results } = await judgeJob(job);
-  return collectTexts(results);
+
+  const { verdict, details, problem } = results.find(({ isMain }) => isMain);
+  const attacks = results.flatMap((result) => result.attacks ?? []);
+  const notes = results.flatMap((result) => result.notes ?? []).join('\n');
+  return { text: `${verdict}\n${details}`, problem, attacks, notes };
 }
 
-/** Grades a node for chapter 3 that has this `step` function. */
-function gradeVotingStep(step) {
-  const { results } = assessNode(voting, { init: voting.node.init, step }, 1).explained();
-  return collectTexts(results);
-}
-
-/** Grades a node with only the runs of one script. */
-function gradeWithScript(assignment, node, scriptName: string) {
-  const plans = planRuns(assignment, 1).filter(({ script }) => script.name === scriptName);
-  const { results } = assessNode(assignment, node, 1, { plans }).explained();
-  return collectTexts(results);
-}
+/** Explains the failure of a node for chapter 3 that has this `step` function. */
+const explainVotingStep = (step, run: string) =>
+  explainWitness(voting, { init: voting.node.init, step }, run);
 
 /** The correct action of the rule grant-vote. */
 const grantVote = `act.restartElectionTimer(); me.votedFor = request.from;
@@ -79,25 +50,27 @@ test('a vote that carries an old term is called a wrong reply, not a vote in tha
     return { state, effects: effects.map(backdate) };
   }
 
-  const { full } = gradeVotingStep(stepWithOldTerm);
+  const { text } = explainVotingStep(stepWithOldTerm, 'recovery 0');
 
   // The first line is "In step 3, B is in term 1, but B replies to A with term 0."
-  t.match(full, /^.*\nThat breaks "A reply tells the current term"/);
+  t.match(text, /^.*\nThat breaks "A reply tells the current term"/);
   // "… A votes for B in term 2, with a RequestVoteReply that carries term 1."
-  t.match(full, /with a RequestVoteReply that carries term \d/);
+  t.match(text, /with a RequestVoteReply that carries term \d/);
   t.end();
 });
 
 test('a throw is shown with the message that led to it, even if a timer comes between', (t) => {
   // A RequestVoteReply leads to a HeartbeatTimeout, too, because it makes the node a leader.
   for (const throwsAt of ['RequestVoteReply', 'HeartbeatTimeout']) {
-    const { full, steps } = gradeVotingStep((state, event) => {
+    function step(state, event) {
       if (event.type === throwsAt) throw new Error('oops');
       return voting.node.step(state, event);
-    });
+    }
 
-    t.match(full, /RequestVoteReply from/, throwsAt);
-    t.match(steps, /RequestVoteReply from/, throwsAt);
+    const { text, problem } = explainVotingStep(step, 'majority-elects 0');
+
+    t.match(text, /RequestVoteReply from/, throwsAt);
+    t.match(layOutSteps(problem.steps, 80).join('\n'), /RequestVoteReply from/, throwsAt);
   }
   t.end();
 });
@@ -107,46 +80,33 @@ test('a votedFor that is left from an older term is blamed on its rule, not on a
   // the node seems to have voted in the new term without resetting its election timer.
   const condition = "me.role === 'follower' && me.votedIn !== request.term";
   const action = `me.votedIn = request.term; ${grantVote}`;
-
-  const { full, fullWithNotes } = await gradeVotingExercise({
+  const exercise = writeVotingExercise({
     'adopt-newer-term': [''],
     'grant-vote': [condition, action],
   });
 
-  t.match(full, /The cause is in adopt-newer-term/);
+  const { text, problem, notes } = await gradeVotingExercise(exercise);
+
+  t.deepEqual(problem.rules, ['adopt-newer-term']);
   // "In step 5, B has votedFor B in term 2."
-  t.match(full, /step \d+, . has votedFor . in term/);
+  t.match(text, /step \d+, . has votedFor . in term/);
   // These would come from the check "A voter resets its election timer".
-  t.doesNotMatch(fullWithNotes, /does not reset|A voter resets/);
+  t.doesNotMatch(notes + text, /does not reset|A voter resets/);
 });
 
 test('a vote that is kept in a global variable gets a warning in every explanation', async (t) => {
   const condition = '!voted';
   const action = `voted = true; ${grantVote}`;
-  const declareVariable = (text) => `let voted = false;\n${text}`;
+  const exercise = writeVotingExercise({ 'grant-vote': [condition, action] });
 
-  const texts = await gradeVotingExercise({ 'grant-vote': [condition, action] }, declareVariable);
+  const { text, problem, attacks } = await gradeVotingExercise(`let voted = false;\n${exercise}`);
 
+  const lostAttack = attacks.find((attack) => attack.problem);
   // "The variable voted (line 1) is shared by all nodes and all runs. Keep each node's state in
   // `me` instead."
-  for (const name of ['full', 'facts', 'attackFacts', 'fullWithNotes']) {
-    t.match(texts[name], /voted \(line 1\).*Keep each node's state in `me`/, name);
+  for (const shown of [text, problem.facts.join(), lostAttack.problem.facts.join()]) {
+    t.match(shown, /voted \(line 1\).*Keep each node's state in `me`/);
   }
-});
-
-test('a global variable gets a warning only if a rule changes it', (t) => {
-  // The `x.push(1)` outside of the rule only sets up the variable, so it doesn't count.
-  const warningFor = (action: string) =>
-    describeSharedVariable({
-      file: 'a.ts',
-      text: `let x = []; x.push(1); rule({ then(me) { ${action} } });`,
-    });
-  const changingActions = ['x.push(1)', 'x[me.id] = 1', 'x++', '--x'];
-  const harmlessActions = ['me.x = x', 'let x; x = 1', 'x.includes(1)'];
-
-  for (const action of changingActions) t.ok(warningFor(action), action);
-  for (const action of harmlessActions) t.notOk(warningFor(action), action);
-  t.end();
 });
 
 test('if an early return in an action drops a vote, the facts have the field it tests', async (t) => {
@@ -156,11 +116,14 @@ test('if an early return in an action drops a vote, the facts have the field it 
     if (me.seen.includes(reply.from)) return;
     me.seen = [...me.seen, reply.from];
     me.votesGranted = [...me.votesGranted, reply.from];`;
-  const replaceAction = (text) =>
-    text.replace(/me\.votesGranted = .*reply\.from.*/, actionWithGuard);
+  const exercise = writeVotingExercise().replace(
+    /me\.votesGranted = .*reply\.from.*/,
+    actionWithGuard,
+  );
 
-  const { facts } = await gradeVotingExercise({}, replaceAction);
+  const { problem } = await explainExercise(voting, exercise, 'even-split 0');
 
+  const facts = problem.facts.join('\n');
   // "the rule sees D with currentTerm 7, votesGranted [D, C], seen [B, C]"
   t.match(facts, /the rule sees .*seen /);
   t.match(facts, /afterward, votesGranted is still/);
@@ -177,9 +140,9 @@ test('a leader that is stuck behind entries of an older term is told just that',
     },
   }));
 
-  const { full } = gradeWithScript(chapter, node, 'inherited-entries');
+  const { text } = explainWitness(chapter, node, 'inherited-entries');
 
-  t.match(full, /A new leader does not commit the entries that it inherits\./);
+  t.match(text, /A new leader does not commit the entries that it inherits\./);
   t.end();
 });
 
@@ -196,8 +159,8 @@ test('a command that is in every log is said to be unapplied, and not to be miss
   // A follower's commitIndex stays 0, instead of following the leader's.
   const node = figure2With(['Math.max(node.commitIndex, committed)', '0']);
 
-  const { full } = gradeWithScript(assignmentNamed('figure-2'), node, 'replicates');
+  const { text } = explainWitness(assignmentNamed('figure-2'), node, 'replicates');
 
-  t.match(full, /A node never applies a command\./);
+  t.match(text, /A node never applies a command\./);
   t.end();
 });

@@ -38,7 +38,7 @@ const patchFigure2 = (patch) => ({
 /**
  * Plays a script, and explains its run as a violation of the first check that it breaks, or else as
  * a missed goal. Returns the `full` text on one line, the rows of the short form that fits the
- * `screen`, and the `cause` that the grader found.
+ * `screen`, the broken `check`, and the `cause` that the grader found.
  */
 function explainRun(node, nodes: string[], script: (run: Run) => void, chapter = 'figure-2') {
   const assignment = assignmentNamed(chapter);
@@ -71,7 +71,7 @@ function explainRun(node, nodes: string[], script: (run: Run) => void, chapter =
 
   const { verdict, details } = renderFullText(explanation);
   const screen = layOutProblem('✗', renderProblem(explanation), terminal);
-  return { full: joinRows([verdict, details]), screen: screen.map(stripStyles), cause };
+  return { full: joinRows([verdict, details]), screen: screen.map(stripStyles), check, cause };
 }
 
 /** Plays these acts, blames the last one, and returns the first step that is selected. */
@@ -110,11 +110,13 @@ test('a vote that is counted twice is shown as a copy, with the field that count
     run.act(deliveryOf(vote));
   }
 
-  const { full, screen, cause } = explainRun(countsTwice, ['A', 'B', 'C', 'D'], deliverVoteTwice);
+  const nodes = ['A', 'B', 'C', 'D'];
+  const { full, screen, check, cause } = explainRun(countsTwice, nodes, deliverVoteTwice);
 
+  t.equal(check.property.name, 'A leader has a majority');
   for (const text of [full, joinRows(screen)]) {
-    t.match(text, /That breaks "A leader has a majority" \(§5\.2/);
-    t.match(text, /The risk: two nodes can lead the same term/);
+    t.ok(text.includes(`"${check.property.name}" (${check.property.paper})`), 'the check is cited');
+    t.ok(text.toLowerCase().includes(check.harm.toLowerCase()), 'its harm is told');
     // "The mistake shows up in step …" is only for a failure whose cause is unknown.
     t.doesNotMatch(text, /The mistake shows/);
     t.notOk(text.includes(cause.rule), 'no rule of ours is named, since this node has no rules');

@@ -18,14 +18,14 @@ import { quoteBehindBar, formatTextReport } from '../../../../lib/grader/report/
 import { readMergedSolution } from '../../../../apps/generate/exercises/exercises.ts';
 import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 import { needsPosixShell } from '../../../capabilities.ts';
+import { bugNamed } from '../witness.ts';
 
 /** Grades a node as if it came from the chapter's solution, and returns all forms of the result. */
-function gradeAndExplain(chapter: string, node: RaftNode) {
-  const { assignment, verdict } = graded({ chapter, node });
+function gradeAndExplain(chapter: string, node: RaftNode, runNames?: string[]) {
+  const { assignment, verdict } = graded({ chapter, node }, 1, runNames);
   const diagnosis = diagnoseWorstFailure(assignment, node, verdict);
   const source = {
     file: 'exercise.ts',
@@ -48,11 +48,11 @@ function gradeAndExplain(chapter: string, node: RaftNode) {
 
 const gradingsByBug = new Map();
 
-/** Grades a known bug. The tests share the result, and don't change it. */
+/** Grades a known bug by its witnesses. The tests share the result, and don't change it. */
 function gradeBug(name: string) {
   if (!gradingsByBug.has(name)) {
-    const { chapter, node } = bugs.find((bug) => bug.name === name);
-    gradingsByBug.set(name, gradeAndExplain(chapter, node));
+    const { chapter, node, witnesses } = bugNamed(name);
+    gradingsByBug.set(name, gradeAndExplain(chapter, node, witnesses));
   }
   return gradingsByBug.get(name);
 }
@@ -139,12 +139,10 @@ longTest("a failed run's trace explains a violation, a missed deadline, and a th
   const missedDeadline = describeTurningPoints('own-vote-not-counted');
   const thrown = describeTurningPoints('throws-on-a-gap');
 
-  // This breaks “A leader has a majority”: A needs a majority of A B C D, and has received no vote
-  // for term 1 from B or D, but A leads term 1. The cause is in become-leader …
-  t.match(
-    violation,
-    /This breaks “A leader has a majority”: . needs a majority of A B C D, and has received no vote .* The cause is in become-leader/,
-  );
+  // This breaks “A leader has a majority”: A needs a majority of A B C D, … The cause is in
+  // become-leader …
+  const { property, earlier } = gradeBug('half-elects').diagnosis.shortest.violation;
+  t.match(violation, RegExp(`This breaks “${property}”: ${earlier.says}.* become-leader`));
   // This step shows the cause: From here on, the test waits. The cause is in start-election …
   // The test fails: … After 3000 ms without a new fault, no leader is established …
   t.match(missedDeadline, /shows the cause: .*start-election.*\nThe test fails: .*After 3000 ms/);
@@ -171,7 +169,9 @@ longTest('a voter that refuses a good candidate is told where both logs end', (t
     return node.step(state, isShorter ? { ...event, lastLogTerm: -1 } : event);
   };
 
-  const { main } = gradeAndExplain('04-replication', { init: node.init, step });
+  const { main } = gradeAndExplain('04-replication', { init: node.init, step }, [
+    'longer-but-older 0',
+  ]);
 
   // "A could vote for B, a candidate of term 6 (the log of B ended at index 1 with term 2 when B
   // asked, and the log of A ends at index 2 with term 1), but A refuses to vote for B."

@@ -5,8 +5,7 @@ import test from 'tape';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { graded } from '../../../../tools/zoo.ts';
-import { bugs } from '../../../bugs/bugs.ts';
-import { recordOf } from '../../../bugs/results.ts';
+import { bugNamed } from '../witness.ts';
 
 /**
  * Grades a known bug with only the runs that are known to expose it (its witnesses), and returns
@@ -14,8 +13,8 @@ import { recordOf } from '../../../bugs/results.ts';
  * program in another language.
  */
 function explainBug(name: string, { hidesRules = false } = {}): string {
-  const bug = bugs.find((candidate) => candidate.name === name);
-  const { assignment, verdict } = graded(bug, 1, recordOf(bug).witnesses);
+  const bug = bugNamed(name);
+  const { assignment, verdict } = graded(bug, 1, bug.witnesses);
 
   const getRules = hidesRules ? () => undefined : undefined;
   const diagnosis = diagnoseWorstFailure(assignment, bug.node, verdict, getRules);

@@ -6,8 +6,6 @@
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import * as majorities from '../../../../lib/checks/requirements/majorities.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playTrial } from '../../../../lib/trials/trial.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { marksRightStep } from '../../../bugs/right-step.ts';
@@ -15,23 +13,7 @@ import { designOf } from '../../../plain/family/design.ts';
 import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
-
-/** Returns the assignment's runs with these names, each of the form "<script> <seed>". */
-const selectPlans = (assignment, runNames: string[]) =>
-  planRuns(assignment, 1).filter(({ script, seed }) => runNames.includes(`${script.name} ${seed}`));
-
-/**
- * Grades the faulty node with a single run, which is known to expose it. `isRightStep` tells
- * whether the correct node would act differently in a marked step.
- */
-function explainFailure({ assignment, faulty, correct, runName }) {
-  const plans = selectPlans(assignment, [runName]);
-  const assessment = assessNode(assignment, faulty, 1, { plans, stopsAtFailure: true });
-  const { results, diagnosis } = assessment.explained();
-
-  const { verdict, details } = results.find(({ isMain }) => isMain);
-  return { verdict, details, isRightStep: marksRightStep(diagnosis, faulty, correct) };
-}
+import { explainWitness, planNamedRuns } from '../witness.ts';
 
 /** The paper's design with one more feature, and these choices for it. */
 const designWith = (feature, choices) => ({
@@ -54,13 +36,9 @@ test('a leader that takes rejections for silence is told how many it has receive
       return { state: isRejection ? { ...state, silence: before.silence } : state, effects };
     },
   };
+  const assignment = assignmentFor(design);
 
-  const { verdict, details } = explainFailure({
-    assignment: assignmentFor(design),
-    faulty,
-    correct,
-    runName: 'storms-with-restarts 15',
-  });
+  const { verdict, details } = explainWitness(assignment, faulty, 'storms-with-restarts 15');
 
   // "In step 364, the leader B has replies from C and 9 rejections from D to the requests that it
   // has sent since step 312, when it started its election timer, but B steps down, although B, C,
@@ -88,13 +66,9 @@ test('a node that drops a pre-vote from an older term is shown that pre-vote', (
         ? { state, effects: [] }
         : correct.step(state, event),
   };
+  const assignment = assignmentFor(design);
 
-  const { verdict, details, isRightStep } = explainFailure({
-    assignment: assignmentFor(design),
-    faulty,
-    correct,
-    runName: 'scattered-terms 0',
-  });
+  const { verdict, details, diagnosis } = explainWitness(assignment, faulty, 'scattered-terms 0');
 
   // "In step 60, D, in term 1, is granted a pre-vote by B, which was in term 0, but D does not
   // start an election, despite pre-votes from a majority (B, C, and D)."
@@ -105,7 +79,7 @@ test('a node that drops a pre-vote from an older term is shown that pre-vote', (
   // ▶ 57  B  gets   PreVote from D: term 1, …
   // ▶ 60  D  gets   PreVoteReply from B: term 0, voteGranted true, …
   t.match(details, /▶.*gets +PreVote from[^]*▶.*gets +PreVoteReply from/, 'both sides are marked');
-  t.ok(isRightStep, 'a marked step is faulty');
+  t.ok(marksRightStep(diagnosis, faulty, correct), 'a marked step is faulty');
   t.end();
 });
 
@@ -127,12 +101,7 @@ test('a leader whose sending undoes its backoff is not told that it never goes b
     ['[from]: prevLogIndex }', '[from]: node.nextIndex[from] - 1 }'],
   );
 
-  const { verdict, isRightStep } = explainFailure({
-    assignment: assignmentNamed('figure-2'),
-    faulty,
-    correct: figure2With(),
-    runName: 'recovery 0',
-  });
+  const { verdict, diagnosis } = explainWitness(assignmentNamed('figure-2'), faulty, 'recovery 0');
 
   const [, prevLogIndex, nextIndex] =
     /only repeated earlier requests\. \w sends prevLogIndex (\d+), and ends the step with nextIndex (\d+) for \w, the same as before\.$/.exec(
@@ -144,7 +113,7 @@ test('a leader whose sending undoes its backoff is not told that it never goes b
     2,
     'the request goes back by one entry, and nextIndex does not',
   );
-  t.ok(isRightStep, 'a marked step is faulty');
+  t.ok(marksRightStep(diagnosis, faulty, figure2With()), 'a marked step is faulty');
   t.end();
 });
 
@@ -154,7 +123,7 @@ test('three random correct designs pass the checks that a node heeds a majority'
 
   for (let designSeed = 0; designSeed < 3; designSeed++) {
     const design = designOf(designSeed, ['check-quorum', 'prevote']);
-    const plans = selectPlans(assignmentFor(design), runNames);
+    const plans = planNamedRuns(assignmentFor(design), ...runNames);
 
     const problems = plans.map(
       ({ script, seed }) => playTrial(script, nodeWith(design), seed, checks, {}).problem,

@@ -2,14 +2,10 @@
 // rule to blame). Each faulty node here makes it easy to blame the wrong step or rule. `nodeWith`
 // builds a correct node from a design: a set of choices in which real implementations differ.
 
-import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { refusalKeepsTimer } from '../../../../lib/checks/properties/election.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { designOf } from '../../../plain/family/design.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
 import type { Edit } from '../../../bugs/edited.ts';
@@ -18,35 +14,27 @@ import {
   grantedPreVoteResetsTimer,
 } from '../../../bugs/edited.ts';
 import { pythonWith } from '../../../plain/python.ts';
+import { needsPython3 } from '../../../capabilities.ts';
+import { explainWitness } from '../witness.ts';
 
-const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
-
-const loadPythonNodeWith = (edit: Edit) =>
-  loadSubmittedNode(pythonWith('test/plain/raft.py', [edit]));
-
-/**
- * Grades a loaded node up to its first failure, and stops it. Returns the main test result together
- * with the diagnosis, in which `shortest` is the failing run after it has been shortened.
- */
-function explainFirstFailure(node, assignmentName: string) {
-  const assignment = assignmentNamed(assignmentName);
-  try {
-    const options = { plans: planRuns(assignment, 1), stopsAtFailure: true };
-    const { diagnosis, results } = assessNode(assignment, node, 1, options).explained();
-    return { ...diagnosis, ...results.find(({ isMain }) => isMain) };
-  } finally {
-    node.stop();
-  }
+/** Starts our Python node with this edit, until the test ends. */
+async function loadPython(t, edit: Edit) {
+  const node = await loadSubmittedNode(pythonWith('test/plain/raft.py', [edit]));
+  t.teardown(() => node.stop());
+  return node;
 }
 
-test('a vote that a heartbeat clears is blamed on follow-leader', needsPython, async (t) => {
-  // A follower that notes its leader now also forgets its vote, although the term is the same.
-  const node = await loadPythonNodeWith([
-    'leaderId=m["from"]',
-    'leaderId=m["from"], votedFor=None',
-  ]);
+/** In the diagnosis, `shortest` is the failing run after it has been shortened. */
+function explain(assignmentName: string, node, run: string) {
+  const { diagnosis, ...result } = explainWitness(assignmentNamed(assignmentName), node, run);
+  return { ...result, ...diagnosis };
+}
 
-  const { cause, verdict } = explainFirstFailure(node, 'capstone-elect');
+test('a vote that a heartbeat clears is blamed on follow-leader', needsPython3, async (t) => {
+  // A follower that notes its leader now also forgets its vote, although the term is the same.
+  const node = await loadPython(t, ['leaderId=m["from"]', 'leaderId=m["from"], votedFor=None']);
+
+  const { cause, verdict } = explain('capstone-elect', node, 'rounds-of-five 2');
 
   t.equal(cause?.rule, 'follow-leader');
   // "In step 2, E has votedFor B in term 1. But in step 6, E has votedFor none in term 1."
@@ -56,15 +44,15 @@ test('a vote that a heartbeat clears is blamed on follow-leader', needsPython, a
   );
 });
 
-test('a wrong request is blamed on the step that sends it', needsPython, async (t) => {
+test('a wrong request is blamed on the step that sends it', needsPython3, async (t) => {
   // The original ignores outdated rejections. This leader lowers nextIndex after every rejection,
   // and so ends up answering one with a request that has prevLogIndex -1.
-  const node = await loadPythonNodeWith([
+  const node = await loadPython(t, [
     'elif m["index"] == me["nextIndex"][peer] - 1 and m["index"] > me["matchIndex"][peer]:',
     'else:',
   ]);
 
-  const { cause, verdict } = explainFirstFailure(node, 'capstone-replicate');
+  const { cause, verdict } = explain('capstone-replicate', node, 'rounds-of-five 3');
 
   t.equal(cause?.event.type, 'AppendEntriesReply');
   // "In step 19, A lowers its nextIndex for D to 0. But in step 21, …"
@@ -74,7 +62,7 @@ test('a wrong request is blamed on the step that sends it', needsPython, async (
 test('a node that resets its timer when it grants a pre-vote is not told about refusals', async (t) => {
   const node = await grantedPreVoteResetsTimer();
 
-  const { cause, shortest, verdict, details } = explainFirstFailure(node, '07-prevote');
+  const { cause, shortest, verdict, details } = explain('07-prevote', node, 'quiet-return 0');
 
   t.deepEqual(
     [cause?.rule, shortest.violation.property],
@@ -90,7 +78,7 @@ test('if a rule differs from ours in two steps, the step that violates the check
   // This node keeps using a configuration whose entry has been deleted from its log.
   const node = await configurationSurvivesTruncation();
 
-  const { cause, shortest } = explainFirstFailure(node, '11-membership');
+  const { cause, shortest } = explain('11-membership', node, 'storms-with-changes 13');
 
   const violatingStep = shortest.violation.later.step;
   t.deepEqual(
@@ -116,12 +104,10 @@ test('a follower that commits too much is blamed, and not the leader whose messa
       return { state: { ...state, commitIndex: Math.max(state.commitIndex, committed) }, effects };
     },
   };
-  const assignment = assignmentNamed('capstone-repair');
-  const runsWithLongLogs = planRuns(assignment, 1).filter(({ kind }) => kind === 'heavy');
 
-  const { diagnosis } = assessNode(assignment, faulty, 1, { plans: runsWithLongLogs }).explained();
+  const { cause } = explain('capstone-repair', faulty, 'bursts 0');
 
-  t.equal(diagnosis?.cause?.rule, 'learn-commit-index');
+  t.equal(cause?.rule, 'learn-commit-index');
   t.end();
 });
 
@@ -139,8 +125,7 @@ test('a node that counts an outdated pre-vote is blamed for the step that counts
     },
   };
 
-  const assessment = assessNode(withFeatures(features), faulty, 1, { stopsAtFailure: true });
-  const { shortest, cause } = assessment.explained().diagnosis;
+  const { shortest, cause } = explain('figure-2+check-quorum+prevote', faulty, 'recovery 8');
 
   t.equal(shortest.violation.property, 'An election needs pre-votes from a majority');
   t.deepEqual(

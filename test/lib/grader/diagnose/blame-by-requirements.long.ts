@@ -11,7 +11,6 @@ import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.t
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { playPlan } from '../../../../lib/grader/judge/play.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { marksRightStep } from '../../../bugs/right-step.ts';
 import { variants } from '../../../bugs/variants/variants.ts';
@@ -19,16 +18,14 @@ import { hosts } from '../../../plain/family/hosts.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { mistakeNames, mistakes } from '../../../plain/family/mistakes.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
-
-/** The first run of each script, and all the small cases. */
-const isAmongFewRuns = ({ seed, kind }) => seed === 0 || kind === 'small';
+import { bugNamed, planNamedRuns } from '../witness.ts';
 
 /**
- * Returns the cause of a node's first failure, and the verdict. `isRightStep` says whether the
- * grader marks a step that the correct node would have taken differently.
+ * Returns the cause of a node's first failure in these runs, and the verdict. `isRightStep` says
+ * whether the grader marks a step that the correct node would have taken differently.
  */
-function findCause(assignment, { faulty, correct, isPlayed = isAmongFewRuns }) {
-  const plans = planRuns(assignment, 1).filter(isPlayed);
+function findCause(assignment, { faulty, correct }, ...runs: string[]) {
+  const plans = planNamedRuns(assignment, ...runs);
   const verdict = computeVerdict(assignment, faulty, 1, { plans, stopsAtFailure: true });
   const findNoRules = () => undefined;
   const diagnosis = diagnoseWorstFailure(assignment, faulty, verdict, findNoRules);
@@ -38,14 +35,13 @@ function findCause(assignment, { faulty, correct, isPlayed = isAmongFewRuns }) {
 test('classic mistakes get the right step and rule, whatever the node calls its fields', (t) => {
   // A host is a correct design into which a mistake can be planted. A sample keeps this test short.
   const everySixthMistake = mistakeNames.filter((_, index) => index % 6 === 1);
+  const witnesses = ['small-commits 0', 'small-repairs 16', 'duplicate-vote 0', 'rounds-of-three'];
 
   for (const host of [hosts['as-in-the-paper'], hosts['eight-by-term']]) {
     for (const mistake of everySixthMistake) {
-      const { rule, isRightStep } = findCause(assignmentFor(host), {
-        faulty: nodeWith({ ...host, mistake }),
-        correct: nodeWith(host),
-        isPlayed: ({ goal }) => !goal,
-      });
+      const nodes = { faulty: nodeWith({ ...host, mistake }), correct: nodeWith(host) };
+
+      const { rule, isRightStep } = findCause(assignmentFor(host), nodes, ...witnesses);
 
       const isRightRule = mistakes[mistake].damages.includes(rule);
       t.ok(isRightStep && isRightRule, `${mistake}: ${rule}`);
@@ -115,12 +111,16 @@ const editsByRequirement = {
 
 test('the broken requirement is named, both for all of Figure 2 and for an earlier milestone', (t) => {
   const correct = figure2With();
+  // One of these runs exposes each of the edits.
+  const smallCases = ['small-commits 1', 'small-repairs 1', 'small-repairs 2', 'small-repairs 7'];
+  const runsOfMilestone = [...smallCases, 'repairs-logs 0', 'recovery 0'];
+  const runsOfFigure2 = [...smallCases, 'replicates 0', 'power-failure 0', 'recovery 0'];
 
   for (const [requirement, edit] of Object.entries(editsByRequirement)) {
     const nodes = { faulty: figure2With(edit), correct };
 
-    const inMilestone = findCause(assignmentNamed('capstone-repair'), nodes);
-    const inFigure2 = findCause(assignmentNamed('figure-2'), nodes);
+    const inMilestone = findCause(assignmentNamed('capstone-repair'), nodes, ...runsOfMilestone);
+    const inFigure2 = findCause(assignmentNamed('figure-2'), nodes, ...runsOfFigure2);
 
     t.deepEqual([inFigure2.line?.name, inFigure2.isRightStep], [requirement, true], requirement);
     t.deepEqual(
@@ -134,8 +134,9 @@ test('the broken requirement is named, both for all of Figure 2 and for an earli
 
 test('init is blamed if a node restarts with its whole log committed', (t) => {
   const faulty = figure2With(['commitIndex: 0', 'commitIndex: saved?.log?.lastIndex ?? 0']);
+  const nodes = { faulty, correct: figure2With() };
 
-  const { rule, line } = findCause(assignmentNamed('figure-2'), { faulty, correct: figure2With() });
+  const { rule, line } = findCause(assignmentNamed('figure-2'), nodes, 'late-refusal 0');
 
   t.deepEqual([rule, line.name], ['init', 'A restart commits nothing']);
   t.end();
@@ -173,11 +174,9 @@ test('a vote that is lost in a crash is blamed on init only if the disk had it',
  * `harmlessEdits`. `facts` is the evidence that the grader gives for the broken requirement.
  */
 function findCauseInScript(scriptName: string, { mistake, harmlessEdits = [] }) {
-  const cause = findCause(assignmentNamed('figure-2'), {
-    faulty: figure2With(...harmlessEdits, mistake),
-    correct: figure2With(...harmlessEdits),
-    isPlayed: ({ script }) => script.name === scriptName,
-  });
+  const faulty = figure2With(...harmlessEdits, mistake);
+  const correct = figure2With(...harmlessEdits);
+  const cause = findCause(assignmentNamed('figure-2'), { faulty, correct }, scriptName);
   return { ...cause, facts: cause.line?.facts.map(({ says }) => says).join('; ') ?? '' };
 }
 
@@ -257,10 +256,10 @@ test('a voter that is too strict is told how logs compare', (t) => {
 });
 
 test('a node that raises its term while it asks for pre-votes is told exactly that', (t) => {
-  const { chapter, node } = bugs.find(({ name }) => name === 'pre-candidate-starts-a-term');
+  const { chapter, node, witnesses } = bugNamed('pre-candidate-starts-a-term');
   const assignment = assignmentNamed(chapter);
 
-  const { line } = findCause(assignment, { faulty: node, correct: assignment.node });
+  const { line } = findCause(assignment, { faulty: node, correct: assignment.node }, ...witnesses);
 
   t.match(line.facts[0].says, /from term 0 to term 1 during its round of pre-votes/);
   t.end();
@@ -326,6 +325,8 @@ const faultySteps = {
 };
 
 test('if a node has a mistake and a harmless departure from Figure 2, the mistake is blamed', (t) => {
+  const witnesses = ['small-repairs 1', 'recovery 0'];
+
   for (const { name, chapter, node: correct } of correctVariants) {
     for (const [damagedRule, faultyStep] of Object.entries(faultySteps)) {
       const faulty = {
@@ -333,7 +334,11 @@ test('if a node has a mistake and a harmless departure from Figure 2, the mistak
         step: (...args) => faultyStep(correct, ...args),
       };
 
-      const { rule, isRightStep } = findCause(assignmentNamed(chapter), { faulty, correct });
+      const { rule, isRightStep } = findCause(
+        assignmentNamed(chapter),
+        { faulty, correct },
+        ...witnesses,
+      );
 
       t.deepEqual([rule, isRightStep], [damagedRule, true], name);
     }

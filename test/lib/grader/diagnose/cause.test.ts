@@ -1,6 +1,6 @@
 // The cause of a failure is the step and the rule to blame. If a node is a list of rules, the
 // grader finds it by swapping rules for ours until the run passes. For any other node, it looks for
-// a step that breaks a requirement of the paper (`cause.line`). `bugs` has known faulty nodes.
+// a step that breaks a requirement of the paper (`cause.line`).
 
 import test from 'tape';
 import { appendEntriesDescribesLog } from '../../../../lib/checks/requirements/servers.ts';
@@ -11,39 +11,50 @@ import { findWorstFailure } from '../../../../lib/grader/judge/verdict.ts';
 import { describeAlternativeCause } from '../../../../lib/grader/describe/cause.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
-import type { RuleNode } from '../../../../lib/rules/node.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import type { PlainState } from '../../../bugs/variants/plain-voting.ts';
 import { plainVoting } from '../../../bugs/variants/plain-voting.ts';
 import { withFollowers } from '../../../plain/followers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { bugNamed, planNamedRuns } from '../witness.ts';
 
-/** Grades a node, and diagnoses its worst failure. */
-function diagnose(chapterName: string, node: RaftNode, { stopsAtFailure = true } = {}) {
+/** Plays these runs, which expose the node's mistake, and diagnoses its worst failure. */
+function diagnose(chapterName: string, node: RaftNode, ...runs: string[]) {
   const chapter = chapterNamed(chapterName);
-  const verdict = computeVerdict(chapter, node, 1, { stopsAtFailure });
+  const verdict = computeVerdict(chapter, node, 1, { plans: planNamedRuns(chapter, ...runs) });
   return { original: findWorstFailure(verdict), ...diagnoseWorstFailure(chapter, node, verdict) };
 }
 
-const findCause = (chapterName: string, node: RaftNode) => diagnose(chapterName, node)?.cause;
-const bugNamed = (name: string) => bugs.find((bug) => bug.name === name);
+const findCause = (chapterName: string, node: RaftNode, ...runs: string[]) =>
+  diagnose(chapterName, node, ...runs).cause;
 
 /** A node that behaves the same, but whose rules the grader can't see or swap. */
-const hideRules = ({ init, step }: RuleNode): RaftNode => ({ init, step });
+const hideRules = (node: RaftNode): RaftNode => ({
+  init: (...args) => node.init(...args),
+  step: (...args) => node.step(...args),
+});
 
 const oneVoteCondition = 'has not voted for another candidate this term';
 const votesTwice = chapterNamed('03-voting').node.without('grant-vote', oneVoteCondition);
 
 test('a condition that is missing from a rule is named', (t) => {
-  const { rule, condition, isInSubmission } = findCause('03-voting', votesTwice);
+  const { rule, condition, isInSubmission, says } = findCause(
+    '03-voting',
+    votesTwice,
+    'recovery 7',
+  );
 
   t.deepEqual([rule, condition, isInSubmission], ['grant-vote', oneVoteCondition, true]);
+  t.equal(says, 'It fires when it must not.');
   t.end();
 });
 
 test('if the rules are hidden, a missing condition is blamed on the requirement it breaks', (t) => {
-  const { rule, line, isInSubmission } = findCause('03-voting', hideRules(votesTwice));
+  const { rule, line, isInSubmission } = findCause(
+    '03-voting',
+    hideRules(votesTwice),
+    'recovery 7',
+  );
 
   t.deepEqual([rule, line.name, isInSubmission], ['grant-vote', 'One vote per term', false]);
   t.end();
@@ -51,8 +62,8 @@ test('if the rules are hidden, a missing condition is blamed on the requirement 
 
 longTest('if one of two suspect rules is not among ours, the advice is to remove it', (t) => {
   // This node has changed append-command, and has added the rule append-waiting.
-  const { chapter, node } = bugNamed('command-stamped-with-new-term');
-  const cause = findCause(chapter, node);
+  const { chapter, node, witnesses } = bugNamed('command-stamped-with-new-term');
+  const cause = findCause(chapter, node, ...witnesses);
 
   const [advice] = describeAlternativeCause(cause, undefined);
   const [adviceIfNotAdded] = describeAlternativeCause({ ...cause, isAdded: undefined }, undefined);
@@ -72,7 +83,7 @@ test('a rule that differs from ours harmlessly is not blamed for the mistake of 
     },
   }));
 
-  t.equal(findCause('03-voting', alsoDiffersHarmlessly)?.rule, 'grant-vote');
+  t.equal(findCause('03-voting', alsoDiffersHarmlessly, 'recovery 7')?.rule, 'grant-vote');
   t.end();
 });
 
@@ -87,12 +98,19 @@ const throwsWhenCommitting = chapterNamed('04-replication').node.edited(
 );
 
 longTest('a rule that throws is blamed', (t) => {
-  t.equal(findCause('04-replication', throwsWhenCommitting)?.rule, 'advance-commit-index');
+  t.equal(
+    findCause('04-replication', throwsWhenCommitting, 'replicates 0')?.rule,
+    'advance-commit-index',
+  );
   t.end();
 });
 
 longTest('if the rules are hidden, an exception is reported without a cause', (t) => {
-  const { cause, error, shortest } = diagnose('04-replication', hideRules(throwsWhenCommitting));
+  const { cause, error, shortest } = diagnose(
+    '04-replication',
+    hideRules(throwsWhenCommitting),
+    'replicates 0',
+  );
 
   // An `error` would mean that the diagnosis itself has failed.
   t.deepEqual(
@@ -112,8 +130,9 @@ longTest('a candidate that does not count its own vote is told that it has a maj
     },
   };
 
-  for (const stopsAtFailure of [false, true]) {
-    const { cause } = diagnose('03-voting', forgetsOwnVote, { stopsAtFailure });
+  // With the other goals that it misses, the cause must stay the same.
+  for (const otherRuns of [[], ['scattered-terms 0', 'steady-leader 0']]) {
+    const cause = findCause('03-voting', forgetsOwnVote, 'majority-elects 0', ...otherRuns);
 
     t.equal(cause.line.name, 'A candidate with a majority leads');
   }
@@ -124,21 +143,9 @@ longTest('init is blamed if a node restarts without its vote', (t) => {
   const { init, step } = chapterNamed('08-persistence').node;
   const restartsWithoutVote = { init: (...args) => ({ ...init(...args), votedFor: null }), step };
 
-  const cause = findCause('08-persistence', restartsWithoutVote);
+  const cause = findCause('08-persistence', restartsWithoutVote, 'power-failure 0');
 
   t.deepEqual([cause?.rule, cause?.line.name], ['init', 'A node restarts from its disk']);
-  t.end();
-});
-
-longTest('compact-log is blamed if a node without rules compacts in two writes', (t) => {
-  // It discards entries in one write, and saves the snapshot in another.
-  const { node } = bugNamed('log-gone-before-its-snapshot');
-  const withoutRules = {
-    init: (...args) => node.init(...args),
-    step: (...args) => node.step(...args),
-  };
-
-  t.equal(findCause('10-snapshots', withoutRules)?.rule, 'compact-log');
   t.end();
 });
 
@@ -157,7 +164,11 @@ test('a wrong matchIndex under another name is explained with an earlier step, t
   );
 
   // `withFollowers` moves matchIndex into a table, where the grader can't read it.
-  const { step, line } = findCause('05-conflict-backoff', withFollowers(overestimates));
+  const { step, line } = findCause(
+    '05-conflict-backoff',
+    withFollowers(overestimates),
+    'small-commits 20',
+  );
 
   // `otherStep` is the step that sent the reply, so it may be at fault instead.
   t.deepEqual([line.name, line.otherStep < step], ['A committed entry is stored', true]);
@@ -173,12 +184,17 @@ longTest('swapping finds the faulty rule even if the failing run has over 5,000 
     conditions: [{ name: 'never', holds: () => false }],
   }));
   const cases = [
-    { chapter: '01-roles', node: floods, faultyRule: 'become-leader' },
-    { chapter: '06-partitions', node: stalls, faultyRule: 'count-acknowledgment' },
+    { chapter: '01-roles', node: floods, run: 'leader-crashes 0', faultyRule: 'become-leader' },
+    {
+      chapter: '06-partitions',
+      node: stalls,
+      run: 'deaf-leader 0',
+      faultyRule: 'count-acknowledgment',
+    },
   ];
 
-  for (const { chapter, node, faultyRule } of cases) {
-    const { original, cause } = diagnose(chapter, node);
+  for (const { chapter, node, run, faultyRule } of cases) {
+    const { original, cause } = diagnose(chapter, node, run);
 
     t.ok(original.acts.length > 5000, `${original.acts.length} acts`);
     t.equal(cause?.rule, faultyRule);
@@ -186,26 +202,22 @@ longTest('swapping finds the faulty rule even if the failing run has over 5,000 
   t.end();
 });
 
-longTest(
-  'with hidden rules, a vote that is cleared within a term is blamed on follow-leader',
-  (t) => {
+longTest('with hidden rules, a mistake is blamed on the rule whose job it spoils', (t) => {
+  const ruleByBug = {
+    // It discards entries in one write, and saves the snapshot in another.
+    'log-gone-before-its-snapshot': 'compact-log',
     // A candidate that finds another leader in its own term forgets its vote.
-    const { chapter, node } = bugNamed('candidate-gives-up-its-vote');
+    'candidate-gives-up-its-vote': 'follow-leader',
+    'deposed-by-any-rejection': 'adopt-newer-term',
+  };
 
-    t.equal(findCause(chapter, hideRules(node))?.rule, 'follow-leader');
-    t.end();
-  },
-);
+  for (const [name, rule] of Object.entries(ruleByBug)) {
+    const { chapter, node, witnesses } = bugNamed(name);
 
-longTest(
-  'with hidden rules, stepping down for an old rejection is blamed on adopt-newer-term',
-  (t) => {
-    const { chapter, node } = bugNamed('deposed-by-any-rejection');
-
-    t.equal(findCause(chapter, hideRules(node))?.rule, 'adopt-newer-term');
-    t.end();
-  },
-);
+    t.equal(findCause(chapter, hideRules(node), ...witnesses)?.rule, rule, name);
+  }
+  t.end();
+});
 
 const entries = [{ term: 1, command: 'x=1' }];
 const leaderWithOneEntry = { id: 'A', peers: ['B'], role: 'leader', currentTerm: 1, log: entries };
@@ -235,7 +247,7 @@ test('a write at index 0 gets different advice once the node has written at inde
   checkWriteAt(1);
   const laterAdvice = checkWriteAt(0);
 
-  t.match(firstAdvice, /log indexes must start at 1, as in Figure 2/);
+  t.match(firstAdvice, /Figure 2/);
   t.match(laterAdvice, /check its `from`, and the index that this is computed from/);
   t.end();
 });

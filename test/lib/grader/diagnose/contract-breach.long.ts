@@ -8,7 +8,7 @@ import { grade } from '../../../../apps/api/grade.ts';
 import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
-import { withShortGradings } from '../../../apps/cli/short-gradings.ts';
+import { withTinyGradings } from '../../../apps/cli/tiny-gradings.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -24,7 +24,7 @@ async function gradeWith(statement: string) {
   const runs = { folder: submitted.folder, program: join(submitted.folder, 'raft.py') };
   const job = { kind: 'runs', chapter: '01-roles', seed: 1, waived: [], submitted, runs };
 
-  const { results } = await withShortGradings(() => judgeJob(job));
+  const { results } = await withTinyGradings(() => judgeJob(job));
 
   return { main: results.find(({ isMain }) => isMain), folder: submitted.folder };
 }

@@ -7,21 +7,21 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { StepBudget } from '../../../../lib/grader/shrink/step-budget.ts';
 import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { byRule } from '../../../../lib/rules/by-rule.ts';
 import { LimitError } from '../../../../lib/student-code/errors.ts';
 import { runActs, shortenViolatingRun } from '../../../../lib/search/shorten.ts';
-import { together } from '../../../bugs/together.ts';
 import { longTest } from '../../../tiers.ts';
+import { bugNamed, planNamedRuns } from '../witness.ts';
 
 const voting = assignmentNamed('03-voting');
 const countsRefusalsAsVotes = voting.node.without('count-vote', 'the vote was granted');
+const unsafeVerdict = computeVerdict(voting, countsRefusalsAsVotes, 1, { stopsAtFailure: true });
 
 longTest('explaining a run that waits for thousands of steps takes under 150,000 steps', (t) => {
   // This leader starts sending its snapshot over whenever it compacts its log.
-  const faulty = together.find(({ name }) => name === 'new-snapshot-restarts-the-transfer').node;
-  const assignment = assignmentNamed('10-snapshots');
-  const plans = planRuns(assignment, 1).filter(({ goal }) => goal);
+  const { chapter, node: faulty, witnesses } = bugNamed('new-snapshot-restarts-the-transfer');
+  const assignment = assignmentNamed(chapter);
+  const plans = planNamedRuns(assignment, ...witnesses);
   const verdict = computeVerdict(assignment, faulty, 1, { plans });
 
   // Count both ways in which the diagnosis runs the node: as a whole, and one rule at a time.
@@ -64,12 +64,10 @@ function limitSteps(node, maxSteps: number) {
 }
 
 longTest('a node that runs out of time in the diagnosis is shown a run that really fails', (t) => {
-  const verdict = computeVerdict(voting, countsRefusalsAsVotes, 1);
-
   for (const maxSteps of [0, 30, 100]) {
     const limited = limitSteps(countsRefusalsAsVotes, maxSteps);
 
-    const { shortest, cause, error } = diagnoseWorstFailure(voting, limited, verdict);
+    const { shortest, cause, error } = diagnoseWorstFailure(voting, limited, unsafeVerdict);
 
     const { nodes, acts, check, violation } = shortest;
     const setting = { node: countsRefusalsAsVotes, nodes, properties: [check.property] };
@@ -84,7 +82,7 @@ longTest('a node that runs out of time in the diagnosis is shown a run that real
 });
 
 test('if the budget runs out while a run is being shortened, the progress so far is kept', (t) => {
-  const { nodes, acts, check } = computeVerdict(voting, countsRefusalsAsVotes, 1).unsafe;
+  const { nodes, acts, check } = unsafeVerdict.unsafe;
   // Enough for one replay of the run, and a little more.
   const budget = new StepBudget();
   budget.grant(acts.length + 8);

@@ -10,6 +10,7 @@ import { parseProgramCommands } from '../../../../apps/grader/submission/program
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { redactHiddenTests } from '../../../../lib/grader/report/report.ts';
 import { formatTestFailure } from '../../../../lib/grader/report/text.ts';
+import { withTinyGradings } from '../../../apps/cli/tiny-gradings.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -18,34 +19,26 @@ const voting = chapterNamed('03-voting');
 /** The statement with which the rule grant-vote records its vote. */
 const recordVote = 'me.votedFor = request.from;';
 
-/**
- * Grades our solution of chapter 3 with this code instead of `recordVote`. Also returns the
- * failures that the smoke test, a few quick runs, has reported along the way.
- */
-async function gradeWithVoteCode(code: string) {
+/** Grades our solution of chapter 3 with this code instead of `recordVote`. */
+async function gradeWithVoteCode(code: string, jobOptions = {}, notify?) {
   const text = readMergedSolution(voting).replace(recordVote, code);
-  const job = {
-    kind: 'runs',
-    chapter: voting.name,
-    submitted: buildSubmittedFromText(voting, text),
-    seed: 1,
-    waived: [],
-    skipsSandbox: true,
-    tellsSmokeTest: true,
-  };
+  const submitted = buildSubmittedFromText(voting, text);
+  const job = { kind: 'runs', chapter: voting.name, submitted, seed: 1, skipsSandbox: true };
 
-  const earlyFailures = [];
-  const { results } = await judgeJob(job, ({ smokeTest }) => {
-    if (smokeTest) earlyFailures.push(smokeTest.failure);
-  });
-  return { results, earlyFailures, mainResult: results.find(({ isMain }) => isMain) };
+  const { results } = await judgeJob({ ...job, ...jobOptions }, notify);
+  return { results, mainResult: results.find(({ isMain }) => isMain) };
 }
+
+const gradeBriefly = (code: string) => withTinyGradings(() => gradeWithVoteCode(code));
 
 test('a failure is first reported without output, and then with that of its faulty step', async (t) => {
   // This node prints instead of recording its vote, so it fails.
   const code = "console.log('votes', new Set([1]));";
+  // The smoke test, which has a few quick runs, reports these along the way.
+  const earlyFailures = [];
+  const notify = ({ smokeTest }) => smokeTest && earlyFailures.push(smokeTest.failure);
 
-  const { earlyFailures, mainResult } = await gradeWithVoteCode(code);
+  const { mainResult } = await gradeWithVoteCode(code, { tellsSmokeTest: true }, notify);
 
   const [firstReport, secondReport] = earlyFailures;
   t.equal(firstReport.printed, undefined, 'the first report does not wait for the output');
@@ -60,7 +53,7 @@ test('a correct node that floods the terminal passes, and gets a harmless sample
   // A color, "red", "clear the screen", a carriage return, a right-to-left override, a long line.
   const log = String.raw`console.log('\x1b[31mred\x1b[2J\r\u202e\n' + 'x'.repeat(900));`;
 
-  const { results } = await gradeWithVoteCode(`for (let i = 0; i < 99; i++) ${log} ${recordVote}`);
+  const { results } = await gradeBriefly(`for (let i = 0; i < 99; i++) ${log} ${recordVote}`);
 
   t.ok(results.every(({ status }) => status === 'passed'));
   const { printed } = results[0];
@@ -71,9 +64,7 @@ test('a correct node that floods the terminal passes, and gets a harmless sample
 });
 
 test('a call of `print` is an error, and the output before it is shown', async (t) => {
-  const { mainResult } = await gradeWithVoteCode(
-    `console.log('before'); print('x'); ${recordVote}`,
-  );
+  const { mainResult } = await gradeBriefly(`console.log('before'); print('x'); ${recordVote}`);
 
   // "A node fails in a step: print is not defined". The sandbox's engine puts the name in quotes.
   t.match(mainResult.verdict + mainResult.details, /print'? is not defined/);
@@ -100,7 +91,7 @@ test(
     };
     const job = { kind: 'runs', chapter: roles.name, submitted, seed: 1, waived: [] };
 
-    const { results } = await judgeJob(job);
+    const { results } = await withTinyGradings(() => judgeJob(job));
 
     const mainResult = results.find(({ isMain }) => isMain);
     // step 2, E: �[2JAppendEntries

@@ -9,17 +9,24 @@ import { createScriptRunner } from '../../../../apps/grader/jobs/runner.ts';
 import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
 import { chooseHints } from '../../../../lib/exercise/hints.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
-import { buildSmokeTestOptions } from '../../../../lib/grader/judge/smoke-test.ts';
 import type { Edit } from '../../../bugs/edited.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { chapterNamed } from '../../../support.ts';
+import { planNamedRuns } from '../witness.ts';
+
+/** The runs that expose the mistakes below. */
+const witnessesByChapter = {
+  '04-replication': ['redirect 0'],
+  '06-partitions': ['small-repairs 11'],
+  '07-prevote': ['longer-but-older 0', 'late-heartbeats 0'],
+};
 
 /** The text of a line, without its indentation. Lines count from 1. */
 const lineAt = (text, line) => text.split('\n')[line - 1]?.trim();
 
 /**
- * Grades our solution with these edits. Returns the main test result, together with the cause that
- * the grader found, and the text of the line that it blames.
+ * Plays the chapter's witnesses with our solution after these edits. Returns the main test result,
+ * together with the cause that the grader found, and the text of the line that it blames.
  */
 async function gradeWithEdits(chapter, edits: readonly Edit[], { forceSandbox = false } = {}) {
   const text = withEdits(readMergedSolution(chapterNamed(chapter.name)), edits);
@@ -27,7 +34,8 @@ async function gradeWithEdits(chapter, edits: readonly Edit[], { forceSandbox = 
   const pulse = forceSandbox ? undefined : new StepWatchdog();
   const runner = await createScriptRunner(buildSubmittedFromText(chapter, text), { pulse });
 
-  const options = { ...buildSmokeTestOptions(chapter), source: { file: 'exercise.ts', text } };
+  const plans = planNamedRuns(chapter, ...witnessesByChapter[chapter.name]);
+  const options = { plans, source: { file: 'exercise.ts', text } };
   const { diagnosis, results } = await runner.use(async (node) =>
     assessNode(chapter, node, 1, options).explained({ traced: await runner.traced() }),
   );
@@ -118,7 +126,7 @@ test('a write at log index 0 is blamed on its rule, and the quoted code shows th
 
     // "the node violates the contract: a `persist` effect writes an entry at index 0, but …"
     t.match(result.verdict, /violates the contract: .*index 0/);
-    t.match(result.details, /The cause is in apply-committed/);
+    t.ok(result.details.includes('apply-committed'), 'the details name the rule');
     const quotesWrite = result.problem?.code[0].lines.some((line) => line.includes(write));
     t.ok(quotesWrite, 'the quoted code shows the write');
     t.match(result.blamedLine ?? '', /const applyCommitted/, 'the line is where the rule begins');

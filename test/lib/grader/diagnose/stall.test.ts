@@ -4,13 +4,12 @@
 
 import test from 'tape';
 import { Run } from '../../../../lib/cluster/run.ts';
-import { assessNode } from '../../../../lib/grader/assess.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { recordSteps } from '../../../../lib/grader/diagnose/recorded-steps.ts';
 import { findStall } from '../../../../lib/grader/diagnose/stall.ts';
 import { buildExplanation } from '../../../../lib/grader/describe/describe.ts';
 import { renderFullText } from '../../../../lib/grader/render/render.ts';
 import { chapterNamed } from '../../../support.ts';
+import { explainWitness } from '../witness.ts';
 
 const chapter = chapterNamed('04-replication');
 const correctNode = chapter.node;
@@ -94,12 +93,8 @@ test('a stall shows the lost message, the exchange that repeats, and the stuck v
 });
 
 test('if either the follower or the leader may be at fault, both of their steps are marked', (t) => {
-  const plans = planRuns(chapter, 1).filter(({ goal }) => goal?.name === 'steady-leader');
-  const options = { plans, stopsAtFailure: true };
+  const { details } = explainWitness(chapter, ignoresDuplicates, 'steady-leader 0');
 
-  const { results } = assessNode(chapter, ignoresDuplicates, 1, options).explained();
-
-  const { details } = results.find(({ isMain }) => isMain);
   // ▶ 47  B  gets    AppendEntries from C: …
   //          sends   AppendEntriesReply to C: …
   // ▶ 48  C  gets    AppendEntriesReply from B: …

@@ -8,7 +8,7 @@ import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { beaten } from '../../../../lib/chapter/attack.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
-import { withShortGradings } from '../../../apps/cli/short-gradings.ts';
+import { withTinyGradings } from '../../../apps/cli/tiny-gradings.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
 
@@ -55,9 +55,7 @@ async function gradeWithCodeInEnding(statement: string) {
   });
   const node = await loadSubmittedNode(buildSubmittedFromText(voting, text));
 
-  const results = await withShortGradings(async () =>
-    assessNode(assignment, node, 1).unexplained(),
-  );
+  const results = await withTinyGradings(async () => assessNode(assignment, node, 1).unexplained());
 
   const attacks = results.flatMap((result) => result.attacks ?? []);
   return {

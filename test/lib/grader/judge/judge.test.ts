@@ -17,9 +17,12 @@ import { graded } from '../../../../tools/zoo.ts';
 import { withFollowers } from '../../../plain/followers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { listAccusations, planSampleRuns } from '../witness.ts';
 
 const roles = chapterNamed('01-roles');
 const voting = chapterNamed('03-voting');
+
+const judgeSampleRuns = (chapter, node) => listAccusations(chapter, node, planSampleRuns(chapter));
 
 test('a rare mistake is found by a run whose nodes start with prepared disks', (t) => {
   const snapshots = chapterNamed('10-snapshots');
@@ -63,27 +66,23 @@ function nodeThatSends(type: string, { insteadOf = undefined } = {}): RaftNode {
 }
 
 longTest("a node may send its own types of messages in addition to its chapter's", (t) => {
-  const { failed } = graded({ chapter: voting.name, node: nodeThatSends('Hello') });
-
-  t.deepEqual(failed, []);
+  t.deepEqual(judgeSampleRuns(voting, nodeThatSends('Hello')), []);
   t.end();
 });
 
 longTest('a node that misnames RequestVote is told the right name', (t) => {
   const node = nodeThatSends('VoteRequest', { insteadOf: 'RequestVote' });
 
-  const { contract } = computeVerdict(voting, node, 1);
+  const { contract } = computeVerdict(voting, node, 1, { plans: planSampleRuns(voting) });
 
   t.equal(contract, 'the message type "VoteRequest" is unknown; you might mean RequestVote');
   t.end();
 });
 
 longTest('a leader may keep nextIndex and matchIndex in a table of followers', (t) => {
-  const { name, node } = chapterNamed('05-conflict-backoff');
+  const chapter = chapterNamed('05-conflict-backoff');
 
-  const { failed } = graded({ chapter: name, node: withFollowers(node) });
-
-  t.deepEqual(failed, []);
+  t.deepEqual(judgeSampleRuns(chapter, withFollowers(chapter.node)), []);
   t.end();
 });
 
@@ -132,7 +131,8 @@ longTest('skipping the runs that a second thread has passed does not change the 
 });
 
 longTest('nextIndex and matchIndex may be null while a node does not lead, as in Go', (t) => {
-  const { node } = chapterNamed('04-replication');
+  const chapter = chapterNamed('04-replication');
+  const { node } = chapter;
   const withNulls = (state) =>
     state.role === 'leader' ? state : { ...state, nextIndex: null, matchIndex: null };
   const withMaps = (state) =>
@@ -146,9 +146,7 @@ longTest('nextIndex and matchIndex may be null while a node does not lead, as in
     },
   };
 
-  const { failed } = graded({ chapter: '04-replication', node: goLikeNode });
-
-  t.deepEqual(failed, []);
+  t.deepEqual(judgeSampleRuns(chapter, goLikeNode), []);
   t.end();
 });
 

@@ -1,6 +1,6 @@
 // A node that stops working breaks no safety check, but must not earn points that way. So
 // `checkLiveness` plays random runs, which a node can't have memorized, and demands some progress.
-// stopping.long.ts repeats the first test for other chapters.
+// stopping.long.ts tests the points of such nodes.
 
 import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
@@ -11,14 +11,8 @@ import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { graded } from '../../../../tools/zoo.ts';
-import { bugs } from '../../../bugs/bugs.ts';
-import { listRewardedStops } from './stopping.ts';
 import { longTest } from '../../../tiers.ts';
-
-longTest('a node that stops after one election, or memorizes runs, gets at most a third', (t) => {
-  t.deepEqual(listRewardedStops(assignmentNamed('01-roles')), []);
-  t.end();
-});
+import { bugNamed } from '../witness.ts';
 
 longTest('a node that throws in every election after the first fails paper and safety', (t) => {
   const throwsAfterTerm1 = rulesFor().refine(startElection, {
@@ -46,7 +40,7 @@ function findLivenessFailure(node, assignment) {
 
 test('an ordinary mistake that slows a cluster down is not taken for stopping', (t) => {
   for (const name of ['client-never-answered', 'heartbeats-too-rare']) {
-    const { chapter, node } = bugs.find((bug) => bug.name === name);
+    const { chapter, node } = bugNamed(name);
 
     t.equal(findLivenessFailure(node, assignmentNamed(chapter)), undefined, name);
   }

@@ -4,12 +4,14 @@
 
 import test from 'tape';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
-import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { usesLeases } from '../../../../lib/trials/safety/stale-reads.ts';
+import { transferWithPreVote } from '../../../bugs/edited.ts';
 import { designOf, features } from '../../../plain/family/design.ts';
 import { assignmentFor } from '../../../plain/family/marks.ts';
 import { withOtherNames } from '../../../plain/family/names.ts';
 import { nodeWith } from '../../../plain/family/node.ts';
+import { chapterNamed } from '../../../support.ts';
+import { listAccusations, planNamedRuns } from '../witness.ts';
 
 /** A design with these features and choices. Its other choices are drawn from the seed. */
 const designWith = (seed, featureNames, choices) => ({
@@ -18,21 +20,15 @@ const designWith = (seed, featureNames, choices) => ({
 });
 
 /** Plays the runs of these scripts, and lists everything that the grader holds against the node. */
-function listAccusations(design, scriptNames: string[], node = nodeWith(design)) {
+function judgeDesign(design, scriptNames: string[], node = nodeWith(design)) {
   const assignment = assignmentFor(design);
-  const plans = planRuns(assignment, 1).filter(({ script }) => scriptNames.includes(script.name));
-  if (plans.length === 0) throw new Error(`there is no script named ${scriptNames.join(' or ')}`);
-
-  const { contract, unsafe, missed, departures } = computeVerdict(assignment, node, 1, { plans });
-
-  const failures = [unsafe ?? [], ...missed.values(), ...departures].flat();
-  return [contract ?? [], failures.map(({ check, harm }) => check?.property.name ?? harm)].flat();
+  return listAccusations(assignment, node, planNamedRuns(assignment, ...scriptNames));
 }
 
 const membershipWithOtherNames = designWith(3, ['membership'], { names: 'other' });
 
 test('a leader may confirm a change of members whatever it calls the entry', (t) => {
-  t.deepEqual(listAccusations(membershipWithOtherNames, ['remove-and-add']), []);
+  t.deepEqual(judgeDesign(membershipWithOtherNames, ['remove-and-add']), []);
   t.end();
 });
 
@@ -50,7 +46,7 @@ test('such a leader still fails if it confirms the change before that is committ
     },
   };
 
-  const accusations = listAccusations(membershipWithOtherNames, ['remove-and-add'], confirmsAtOnce);
+  const accusations = judgeDesign(membershipWithOtherNames, ['remove-and-add'], confirmsAtOnce);
 
   t.deepEqual(accusations, ['A client hears only of committed commands']);
   t.end();
@@ -69,7 +65,7 @@ test('a node may call itself a candidate while it asks for pre-votes', (t) => {
   for (const preVoteType of ['PreVote', 'RequestVote']) {
     const design = designWith(3, ['prevote'], { preVoteRole: 'candidate', preVoteType });
 
-    t.deepEqual(listAccusations(design, ['quiet-return', 'rivals']), [], preVoteType);
+    t.deepEqual(judgeDesign(design, ['quiet-return', 'rivals']), [], preVoteType);
   }
   t.end();
 });
@@ -77,7 +73,7 @@ test('a node may call itself a candidate while it asks for pre-votes', (t) => {
 test('a leader that is removing itself may notice at a heartbeat that nobody replies', (t) => {
   const design = designWith(302, features, { checksQuorumAt: 'heartbeat' });
 
-  t.deepEqual(listAccusations(design, ['rounds-of-five']), []);
+  t.deepEqual(judgeDesign(design, ['rounds-of-five']), []);
   t.end();
 });
 
@@ -85,14 +81,14 @@ test('a leader that is removing itself may step down if it hears only requests f
   // The design with this seed has all features, and gets into that situation in these runs.
   const design = designOf(322);
 
-  t.deepEqual(listAccusations(design, ['constant-changes']), []);
+  t.deepEqual(judgeDesign(design, ['constant-changes']), []);
   t.end();
 });
 
 test('a leader that hears nobody and has stepped down may keep asking for votes', (t) => {
   const design = designWith(1, ['check-quorum', 'membership'], { asksAgain: true });
 
-  t.deepEqual(listAccusations(design, ['deaf-leader']), []);
+  t.deepEqual(judgeDesign(design, ['deaf-leader']), []);
   t.end();
 });
 
@@ -101,7 +97,7 @@ test('without PreVote, a node that does not know of its removal can be added aga
     snapshotSessions: 'sessions',
   });
 
-  t.deepEqual(listAccusations(design, ['storms-with-changes']), []);
+  t.deepEqual(judgeDesign(design, ['storms-with-changes']), []);
   t.end();
 });
 
@@ -110,8 +106,8 @@ test('a node may save its state machine to disk, but is told to name that field 
   // With `false`, the wrapper also renames `machine`, to `kv`.
   const renamed = withOtherNames(nodeWith(design), false);
 
-  const withUsualName = listAccusations(design, ['power-failure']);
-  const withOtherName = listAccusations(design, ['power-failure'], renamed);
+  const withUsualName = judgeDesign(design, ['power-failure']);
+  const withOtherName = judgeDesign(design, ['power-failure'], renamed);
 
   t.deepEqual(withUsualName, []);
   t.equal(
@@ -119,4 +115,52 @@ test('a node may save its state machine to disk, but is told to name that field 
     'the field for a state machine that is saved to disk must be named `machine`, not `kv`',
   );
   t.end();
+});
+
+/**
+ * A design that calls its sessions `lastReplies`, and `clients` in a snapshot. It compacts early and
+ * appends each retry again, so only the sessions from a snapshot can tell that a command has been
+ * executed.
+ */
+const designWithRenamedSessions = (seed) =>
+  designWith(seed, ['check-quorum', 'prevote', 'sessions', 'snapshots'], {
+    names: 'other',
+    snapshotSessions: 'clients',
+    entriesPerSnapshot: 4,
+    trailingEntries: 0,
+    repeats: 'appended',
+    alsoSaves: 'nothing',
+  });
+
+/** In these runs, a client retries a command that a snapshot already covers. */
+const retryScripts = ['retry-after-snapshot', 'late-snapshots'];
+
+test('a snapshot may keep its sessions under another name', (t) => {
+  t.deepEqual(judgeDesign(designWithRenamedSessions(3), retryScripts), []);
+  t.end();
+});
+
+test('a node that restarts without its renamed sessions is found unsafe', (t) => {
+  for (const design of [3, 24].map(designWithRenamedSessions)) {
+    const assignment = assignmentFor(design);
+    const { init, step } = nodeWith(design);
+    const forgetsSessions = { step, init: (...args) => ({ ...init(...args), lastReplies: {} }) };
+    const options = { plans: planNamedRuns(assignment, ...retryScripts), stopsAtFailure: true };
+
+    const { contract, unsafe } = computeVerdict(assignment, forgetsSessions, 1, options);
+
+    t.equal(contract, undefined, 'it is not told that a field is missing');
+    t.ok(unsafe);
+  }
+  t.end();
+});
+
+test('if the target of a leadership transfer first asks for pre-votes, it is slow, but safe', async (t) => {
+  const chapter = chapterNamed('11-membership');
+  const transferScripts = ['handing-over-under-load', 'rival-of-successor', 'new-member-leads'];
+  const plans = planNamedRuns(chapter, ...transferScripts);
+
+  const accusations = listAccusations(chapter, await transferWithPreVote(), plans);
+
+  t.deepEqual(accusations, ['A busy leader cannot transfer leadership.']);
 });

@@ -42,7 +42,9 @@ test("a node that is unsafe only in a dropped goal's runs fails, also in the han
   };
 
   for (const assignment of [chapter, loadOwnChapter(writeHandout(chapter))]) {
-    const { unsafe } = computeVerdict(assignment, faulty, 1, { stopsAtFailure: true });
+    const plans = planRuns(assignment, 1).filter(hasSevenNodes);
+
+    const { unsafe } = computeVerdict(assignment, faulty, 1, { plans, stopsAtFailure: true });
 
     t.equal(unsafe?.check.property.name, 'Seven');
     t.equal(unsafe?.plan.kind, 'safety');

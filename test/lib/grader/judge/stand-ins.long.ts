@@ -9,14 +9,15 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { Run } from '../../../../lib/cluster/run.ts';
 import { listPrerequisiteChapters } from '../../../../lib/exercise/earlier-exercises.ts';
 import { readPackageFile } from '../../../../lib/files/root.ts';
+import { DirectNode } from '../../../../lib/grader/in-process/direct-node.ts';
 import { withStandIns } from '../../../../lib/grader/judge/stand-ins.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { rerunLesson } from '../../../../lib/stepper/edits/rerun.ts';
-import { recordScenario } from '../../../../lib/chapter/scenario.ts';
+import { replayActs } from '../../../../lib/stepper/replay.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { solveExercise } from '../../../chapters/solve-exercise.ts';
-import { chapterNamed } from '../../../support.ts';
+import { chapterNamed, shownRuns } from '../../../support.ts';
+import { sampleUnlessNightly } from '../../../tiers.ts';
 
 const voting = chapterNamed('03-voting');
 const readBlank = (chapter) => readPackageFile(exerciseFile(chapter));
@@ -46,19 +47,26 @@ function electA(node) {
 
 /** Lists the scenarios in which a node ends up differently than the chapter's own node. */
 function listDifferingScenarios(chapter, node) {
-  const differing = chapter.scenarios.filter((scenario) => {
-    const lesson = recordScenario(chapter, scenario).trace;
+  const differing = shownRuns(chapter).filter(({ trace: lesson }) => {
     const [actual, expected] = [node, chapter.node].map((each) =>
-      JSON.stringify(rerunLesson(chapter, lesson, each).trace.steps),
+      JSON.stringify(replayActs(lesson, each).trace.steps),
     );
     return actual !== expected;
   });
-  return differing.map(({ name }) => name);
+  return differing.map(({ scenario }) => scenario.name);
+}
+
+/** The sandbox is slow, so the other chapters' nodes run outside it. */
+const sandboxedChapters = sampleUnlessNightly(gradedChapters, 3);
+
+async function loadFor(chapter, submitted) {
+  if (sandboxedChapters.includes(chapter)) return loadInSandbox(submitted);
+  return DirectNode.load(await bundleSubmission(submitted), (call) => call());
 }
 
 test('every blank exercise plays its scenarios as our node does', async (t) => {
   for (const chapter of gradedChapters) {
-    const node = await loadInSandbox(buildSubmittedFromText(chapter, readBlank(chapter)));
+    const node = await loadFor(chapter, buildSubmittedFromText(chapter, readBlank(chapter)));
 
     t.deepEqual(listDifferingScenarios(chapter, complete(chapter, node)), [], chapter.name);
   }
@@ -160,7 +168,7 @@ function loadOnEarlier(chapter, textOf) {
     return { chapter: earlier.name, name: exerciseFile(earlier), text: textOf(earlier), files };
   });
   const solved = solveExercise(chapter, readBlank(chapter));
-  return loadInSandbox({ ...buildSubmittedFromText(chapter, solved), carried });
+  return loadFor(chapter, { ...buildSubmittedFromText(chapter, solved), carried });
 }
 
 test('a solved chapter reaches no todo, even if all exercises below it are blank', async (t) => {

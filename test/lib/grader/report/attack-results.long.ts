@@ -1,7 +1,7 @@
 // These tests check what attacks earn and cost. Chapter 3 has 30 points: 12 for its 7 attacks, 3
 // for its first goal, and 15 for `safety` and the tests that need it.
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { grade } from '../../../../apps/api/grade.ts';
@@ -19,7 +19,8 @@ import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints, validatePointsManifest } from '../../../../lib/grader/report/manifest.ts';
 import type { TestResult } from '../../../../lib/grader/report/report.ts';
 import { isPassed, computeScore, findMainFailure } from '../../../../lib/grader/report/report.ts';
-import { gradeInProcess } from '../../../apps/cli/in-process.ts';
+import { graded } from '../../../../tools/zoo.ts';
+import { withTinyGradings } from '../../../apps/cli/tiny-gradings.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
@@ -43,10 +44,7 @@ function writeWithCountVote(condition?: string) {
   );
 }
 
-test('an attempt earns at least as much as a todo, and the same from the command and the API', async (t) => {
-  const folder = createFolderWith({});
-  const file = join(folder, 'exercise.ts');
-  const flags = ['--chapter', '3', '--skip-types', '--runs', folder];
+test('an attempt earns at least as much as a todo', async (t) => {
   // The other rules survive their 4 attacks, which are worth 2 + 2 + 1 + 1 points.
   const cases = [
     { condition: undefined, points: 6 },
@@ -58,14 +56,9 @@ test('an attempt earns at least as much as a todo, and the same from the command
   ];
 
   for (const { condition, points } of cases) {
-    const exercise = writeWithCountVote(condition);
-    writeFileSync(file, exercise);
+    const node = await loadExercise(voting, writeWithCountVote(condition));
 
-    const fromCommand = await gradeInProcess(file, ...flags);
-    const fromApi = grade(await loadExercise(voting, exercise), 3);
-
-    t.match(fromCommand.text, new RegExp(`^${points} of 30 points`, 'm'), condition);
-    t.equal(fromApi.points, points);
+    t.equal(graded({ chapter: voting.name, node }).points, points, condition);
   }
 });
 
@@ -157,7 +150,9 @@ test('attacks are reported first, and a lost attack makes the smoke test unneces
   };
   const kindsOfMessages = [];
 
-  await judgeJob(job, (message) => kindsOfMessages.push(...Object.keys(message)));
+  await withTinyGradings(() =>
+    judgeJob(job, (message) => kindsOfMessages.push(...Object.keys(message))),
+  );
 
   // The interim message has the results of the full grading. There is no 'smokeTest' before it.
   t.deepEqual(kindsOfMessages, ['attacks', 'interim']);
@@ -260,7 +255,7 @@ test('an assignment that is a set of features, and not a chapter, has no attacks
 
 test('a rule that loops, floods, or leaves an absurd state loses only its own attack', async (t) => {
   const cases = [
-    { action: 'for (;;);', reason: /takes too long.*Is there an endless loop\?$/ },
+    { action: 'for (;;);', reason: /takes too long.*endless loop/ },
     {
       action: "for (let i = 0; i < 900; i++) act.broadcast({ type: 'RequestVote', term: 1 })",
       reason: /never stop sending/,

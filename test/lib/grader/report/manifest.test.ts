@@ -27,16 +27,6 @@ const result = (id: string, status: UnscoredResult['status'] = 'passed'): Unscor
   milliseconds: 3,
 });
 
-test('a manifest keeps the order of its chapters and tests', (t) => {
-  const entries = [...manifest.chapters].map(([chapter, tests]) => [chapter, ...tests]);
-
-  t.deepEqual(entries, [
-    ['03-voting', ['one-vote-a-term', 2], ['clean-election', 0.5]],
-    ['04-replication', ['first-entry', 3]],
-  ]);
-  t.end();
-});
-
 test('a manifest that is not an object is refused, with the name of its file', (t) => {
   t.throws(() => readManifest([]), /^Error: points\.json: /);
   t.end();

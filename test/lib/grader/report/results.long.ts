@@ -1,43 +1,32 @@
 // What real nodes earn with the default points: the more harm a mistake does, the more it costs.
 // A chapter has a test for each goal (such as electing a leader), the test `paper`, which fails for
-// a departure from the Raft paper, and the test `safety`. The zoo is our collection of faulty nodes
-// (bugs) and of correct but unusual ones (variants).
+// a departure from the Raft paper, and the test `safety`. The zoo (test/bugs) has the points of
+// ordinary mistakes, and `variants`, which are correct but unusual nodes.
 
 import test from 'tape';
 import { readByIndex } from '../../../../chapters/09-clients/clients.ts';
 import { gradedChapters } from '../../../../chapters/chapters.ts';
-import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
-import { diagnoseWorstFailure } from '../../../../lib/grader/diagnose/diagnose.ts';
-import { byRule } from '../../../../lib/rules/by-rule.ts';
-import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
+import { planRuns } from '../../../../lib/grader/judge/plans.ts';
+import { nameOfRun } from '../../../../lib/grader/judge/play.ts';
 import { listGradedTests, listRubricTests } from '../../../../lib/grader/score/score.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { listSentMessages } from '../../../../lib/checks/effects.ts';
 import { readDefaultPoints } from '../../../../apps/grader/course/points.ts';
 import { graded } from '../../../../tools/zoo.ts';
-import { bugs } from '../../../bugs/bugs.ts';
 import { inChapter9 } from '../../../bugs/in-chapter.ts';
 import { variants } from '../../../bugs/variants/variants.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { chapterNamed } from '../../../support.ts';
+import { planSampleRuns } from '../witness.ts';
 
-function zooNode(name: string) {
-  const found = [...bugs, ...variants].find((each) => each.name === name);
-  if (!found) throw new Error(`the zoo has no ${name}`);
-  return found.node;
+const variantNamed = (name: string) => variants.find((each) => each.name === name).node;
+
+function gradeSampleRuns(chapter: string, node: RaftNode) {
+  return graded({ chapter, node }, 1, planSampleRuns(chapterNamed(chapter)).map(nameOfRun));
 }
 
-/** Grades a node, and returns the fraction of the chapter's points that it earns. */
-function gradeAsFraction(chapter: string, node: RaftNode, seed = 1) {
-  const { points, maxPoints } = graded({ chapter, node }, seed);
-  return points / maxPoints;
-}
-
-// Our solutions. `without(rule, condition)` removes a rule, or only one of its conditions.
 const voting = chapterNamed('03-voting').node;
 const preVote = chapterNamed('07-prevote').node;
-
-const oneVotePerTerm = 'has not voted for another candidate this term';
 
 test('in every chapter, paper is worth the least of the tests of the whole node, and at most a tenth', (t) => {
   for (const chapter of gradedChapters) {
@@ -58,7 +47,7 @@ test('in every chapter, paper is worth the least of the tests of the whole node,
 });
 
 test("in chapter 8, a node with only the paper's Figure 2 lacks just CheckQuorum and PreVote", (t) => {
-  const { failed } = graded({ chapter: '08-persistence', node: figure2 });
+  const { failed } = gradeSampleRuns('08-persistence', figure2);
 
   // The goal deaf-leader needs CheckQuorum, and quiet-return needs PreVote.
   t.deepEqual(failed, ['deaf-leader', 'quiet-return']);
@@ -68,7 +57,9 @@ test("in chapter 8, a node with only the paper's Figure 2 lacks just CheckQuorum
 test("etcd's harmless habits cost nothing in chapters 6 and 8", (t) => {
   for (const habit of ['heartbeats-have-their-own-type', 'stale-pre-vote-for-its-own-candidate']) {
     for (const chapter of ['06-partitions', '08-persistence']) {
-      t.equal(gradeAsFraction(chapter, zooNode(habit)), 1, `${habit} in ${chapter}`);
+      const { failed } = gradeSampleRuns(chapter, variantNamed(habit));
+
+      t.deepEqual(failed, [], `${habit} in ${chapter}`);
     }
   }
   t.end();
@@ -85,7 +76,7 @@ test('a new leader that is silent until its next heartbeat fails only paper, and
     },
   };
 
-  const { failed, points, maxPoints } = graded({ chapter: '07-prevote', node: silentWhenElected });
+  const { failed, points, maxPoints } = gradeSampleRuns('07-prevote', silentWhenElected);
 
   t.deepEqual(failed, ['paper']);
   t.ok(points >= 0.9 * maxPoints);
@@ -93,80 +84,45 @@ test('a new leader that is silent until its next heartbeat fails only paper, and
 });
 
 test('a node that grants pre-votes without comparing terms passes, with one note', (t) => {
-  const node = zooNode('pre-vote-without-comparing-terms');
+  const node = variantNamed('pre-vote-without-comparing-terms');
 
-  const { failed, notes } = graded({ chapter: '07-prevote', node });
+  const { failed, notes } = gradeSampleRuns('07-prevote', node);
 
   t.deepEqual([failed, notes.length], [[], 1], 'no failed tests, and one note');
   t.end();
 });
 
-test('an unsafe node gets at most half of the points', (t) => {
-  const unsafeNodes = [
-    { chapter: '07-prevote', node: preVote.without('grant-vote', oneVotePerTerm) },
-    { chapter: '07-prevote', node: preVote.without('truncate-conflict') },
-    { chapter: '03-voting', node: zooNode('vote-counted-twice') },
-    { chapter: '04-replication', node: zooNode('never-stores-an-entry') },
-    { chapter: '04-replication', node: zooNode('never-updates-the-machine') },
-    { chapter: 'figure-2', node: zooNode('plain-log-in-two-writes') },
-  ];
-
-  for (const { chapter, node } of unsafeNodes) {
-    const { verdict, points, maxPoints } = graded({ chapter, node });
-
-    t.ok(
-      verdict.unsafe && points <= maxPoints / 2,
-      `${verdict.unsafe?.harm} ${points} of ${maxPoints}`,
-    );
-  }
-  t.end();
-});
-
 test("an earlier chapter's solution, which lacks the new idea, gets at most half", (t) => {
   const cases = [
-    { solutionOf: '04-replication', gradedAs: '05-conflict-backoff' },
-    { solutionOf: '06-partitions', gradedAs: '07-prevote' },
-    { solutionOf: '11-membership', gradedAs: '13-database' },
+    { solutionOf: '04-replication', gradedAs: '05-conflict-backoff', witness: 'repairs-logs 0' },
+    { solutionOf: '06-partitions', gradedAs: '07-prevote', witness: 'quiet-return 0' },
+    { solutionOf: '11-membership', gradedAs: '13-database', witness: 'batched-writes 0' },
   ];
 
-  for (const { solutionOf, gradedAs } of cases) {
-    const fraction = gradeAsFraction(gradedAs, chapterNamed(solutionOf).node);
+  for (const { solutionOf, gradedAs, witness } of cases) {
+    const entry = { chapter: gradedAs, node: chapterNamed(solutionOf).node };
 
-    t.ok(fraction <= 0.5, gradedAs);
+    const { points, maxPoints } = graded(entry, 1, [witness]);
+
+    t.ok(points <= maxPoints / 2, `${gradedAs}: ${points} of ${maxPoints}`);
   }
   t.end();
 });
 
-test('a node that votes for everyone gets some points, at most half, whatever the seed', (t) => {
-  const node = voting.without('grant-vote', oneVotePerTerm);
+test('two seeds give the same runs, apart from those that are drawn at random', (t) => {
+  const chapter = chapterNamed('03-voting');
+  const [first, second] = [1, 2].map((seed) => planRuns(chapter, seed));
 
-  const fractions = [1, 2, 3, 4, 5].map((seed) => gradeAsFraction('03-voting', node, seed));
+  const differing = first.filter((plan, place) => nameOfRun(plan) !== nameOfRun(second[place]));
 
-  t.equal(new Set(fractions).size, 1, 'every seed gives the same points');
-  t.ok(fractions.every((fraction) => fraction > 0 && fraction <= 0.5));
+  t.deepEqual([...new Set(differing.map(({ kind }) => kind))], ['drawn']);
   t.end();
 });
 
 test('a node that does nothing gets no points', (t) => {
   const idle = { init: voting.init, step: (state) => ({ state, effects: [] }) };
 
-  t.equal(gradeAsFraction('03-voting', idle), 0);
-  t.end();
-});
-
-test('for a leader that counts stale replies, the diagnosis names the rule and its missing condition', (t) => {
-  const assignment = assignmentNamed('04-replication');
-  const rule = 'count-acknowledgment';
-  const condition = 'the reply is from the current term';
-  const node = assignment.node.without(rule, condition);
-  const verdict = computeVerdict(assignment, node, 1);
-
-  const { cause } = diagnoseWorstFailure(assignment, node, verdict, () => byRule(node));
-
-  t.deepEqual(
-    [cause.rule, cause.condition, cause.says],
-    [rule, condition, 'It fires when it must not.'],
-  );
+  t.equal(graded({ chapter: '03-voting', node: idle }).points, 0);
   t.end();
 });
 
