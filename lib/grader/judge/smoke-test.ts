@@ -28,26 +28,28 @@ export const buildSmokeTestOptions = (assignment: Assignment) => ({
 export const isConclusiveVerdict = ({ contract, gap, exhausted }: Verdict): boolean =>
   contract === undefined && gap === undefined && exhausted === undefined;
 
-/** Caches the plans by assignment name, because `watch` needs them after every save. */
-const planCache = new Map<string, readonly Plan[]>();
+/** The lengths of the runs, which take long to measure, and which `watch` needs after each save. */
+const stepsByRun = new Map<string, number>();
+
+/** The length of a run is the number of steps that it takes with the reference node. */
+function countSteps(plan: Plan, { name, node, rubric }: Assignment): number {
+  const key = JSON.stringify([name, plan.place, plan.script.name, plan.seed]);
+  const steps =
+    stepsByRun.get(key) ?? playPlan(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
+  stepsByRun.set(key, steps);
+  return steps;
+}
 
 function selectSmokeTestPlans(assignment: Assignment): readonly Plan[] {
-  const { name, node, rubric } = assignment;
-  const cached = planCache.get(name);
-  if (cached) return cached;
-
   // The seed affects only the runs of the kind `drawn`, which a smoke test leaves out.
   const allPlans = planRuns(assignment, 0).map((plan, position) => ({ ...plan, place: position }));
 
   // The small cases keep the order of the full grading, so that both report the same smallest case.
   const plans = allPlans.filter(({ kind }) => kind === 'small');
 
-  // The length of a run is the number of steps that it takes with the reference node.
-  const countSteps = (plan: Plan) =>
-    playPlan(plan, node, rubric, { checks: [], maxThrows: 1 }).acts.length;
   const shortestFirst = allPlans
     .filter(({ kind, isExtra }) => kind === 'fixed' && !isExtra)
-    .map((plan) => ({ plan, steps: countSteps(plan) }))
+    .map((plan) => ({ plan, steps: countSteps(plan, assignment) }))
     .sort((a, b) => a.steps - b.steps);
 
   let totalSteps = 0;
@@ -56,7 +58,5 @@ function selectSmokeTestPlans(assignment: Assignment): readonly Plan[] {
     if (totalSteps > maxSteps) break;
     plans.push(plan);
   }
-
-  planCache.set(name, plans);
   return plans;
 }

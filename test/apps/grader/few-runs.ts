@@ -9,8 +9,7 @@ import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
  * such as `recovery`. A goal without runs is reached. The attacks, the scenarios, and the check of
  * liveness are still played. An own chapter that is loaded meanwhile inherits only these runs.
  *
- * This affects only the test's own thread. Don't ask for a smoke test meanwhile, whose plans would
- * stay in a cache.
+ * This affects only the test's own thread.
  */
 export function playOnly(t: Test, assignmentName: string, ...scriptNames: string[]): void {
   const { rubric } = assignmentNamed(assignmentName);
