@@ -15,7 +15,7 @@ import { lacking, partName, partsOf } from '../../../lib/rules/node.ts';
 import type { SearchStep } from '../../../lib/search/exhaustive/counterexample.ts';
 import { replaySearchSteps } from '../../../lib/search/exhaustive/counterexample.ts';
 import type { SearchBounds, SearchProblem } from '../../../lib/search/exhaustive/problem.ts';
-import { runExhaustiveSearch } from '../../../lib/search/exhaustive/search.ts';
+import { runExhaustiveSearch, searchExhaustively } from '../../../lib/search/exhaustive/search.ts';
 import { StateSpace } from '../../../lib/search/exhaustive/state-space.ts';
 import { persistence as diskBugs } from '../../bugs/persistence.ts';
 import { longTest } from '../../tiers.ts';
@@ -273,5 +273,20 @@ test('a node that treats one name differently is searched without symmetry', (t)
 
   t.notOk(byDefault.symmetry);
   t.equal(byDefault.states, withoutSymmetry.states);
+  t.end();
+});
+
+test('a search of five nodes reports its progress after fewer states than one of three', (t) => {
+  // Each state of five nodes costs more, because they can be renamed in 120 ways instead of six.
+  const countStatesAtFirstReport = (names: string[]) => {
+    const bounds = boundsWith({ terms: 3 });
+    const search = searchExhaustively({ node: voting.node, nodes: names, properties: [], bounds });
+    return search.next().value.states;
+  };
+
+  const ofThree = countStatesAtFirstReport(nodes);
+  const ofFive = countStatesAtFirstReport([...nodes, 'D', 'E']);
+
+  t.ok(ofFive < ofThree / 2, `${ofFive} and ${ofThree} states`);
   t.end();
 });
