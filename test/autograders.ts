@@ -1,6 +1,7 @@
 // Runs the code blocks of docs/autograders.md as a teacher would, except for the lines that install
 // Node, Python, and Go. They grade one flawed submission on Gradescope, Classroom 50, and GitHub
-// Actions, each imitated in a local folder. package.long.ts calls `followRecipes`.
+// Actions, each imitated in a local folder. package.long.ts calls `followRecipes`. Only the nightly
+// tests let npm install the package for each platform, make a bundle, and grade Go.
 
 import { spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
@@ -14,12 +15,13 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import type { Test } from 'tape';
 import { parse } from 'yaml';
 import { listFilesRecursively } from '../apps/generate/walkthroughs/files.ts';
 import { packageRoot, readPackageFile } from '../lib/files/root.ts';
 import { forgetfulVoterSource } from './grading-guide.ts';
+import { env, findTarballIn, packageIn } from './installed.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';
 
@@ -64,12 +66,17 @@ interface Platform {
   readonly sh: (cwd: string, script: string, expectedStatus?: number) => void;
 }
 
+/** A student's project imports from the package, not by relative paths. */
+export const withPackageImports = (exercise: string) =>
+  exercise.replaceAll("'../../", "'raft-notebook/").replaceAll("'../", "'raft-notebook/chapters/");
+
 /**
  * Follows all recipes in turn, because each one uses the files that the earlier ones have made.
- * `bin` is the command of an installed package, and `home` a new folder with no space in its path.
+ * `project` is an installed repository, and `home` a new folder with no space in its path.
  */
-export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.ProcessEnv): void {
-  const fasterNpm = { npm_config_audit: 'false' };
+export function followRecipes(t: Test, project: string, home: string): void {
+  mkdirSync(join(home, 'results'), { recursive: true });
+  const fasterNpm = isNightly ? { npm_config_audit: 'false' } : createLinkingNpm(project, home);
   const platform: Platform = {
     home,
     submission: join(home, 'submission'),
@@ -85,32 +92,38 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
     },
   };
 
-  createSubmissionAndCourse(platform, bin);
+  createSubmissionAndCourse(platform, project);
   const score = checkGradescope(t, platform);
-  checkClassroom50(t, platform, score);
+  const withFullPackage = checkClassroom50(t, platform, score);
   checkGithubActions(t, platform);
+  if (!isNightly) return;
 
-  // The last check is slow, because it compiles Go's standard library.
-  if (isNightly && spawnSync('go', ['version']).status === 0) checkGoOnGradescope(t, platform);
+  checkClassroom50Bundle(t, platform, withFullPackage);
+  if (spawnSync('go', ['version']).status === 0) checkGoOnGradescope(t, platform);
+}
+
+/** Returns an environment whose `npm install` and `npm ci` only link to the project's packages. */
+function createLinkingNpm(project: string, home: string) {
+  const script = `#!/bin/sh
+case "$*" in install | ci) ln -sfn '${project}/node_modules' node_modules ;; *) exit 2 ;; esac`;
+  mkdirSync(join(home, 'bin'));
+  writeFileSync(join(home, 'bin/npm'), script, { mode: 0o755 });
+  return { PATH: join(home, 'bin') + delimiter + env.PATH };
 }
 
 /** The student's node forgets whom it has voted for, so it earns only some of the points. */
-function createSubmissionAndCourse({ home, course, sh }: Platform, bin: string): void {
-  mkdirSync(join(home, 'results'), { recursive: true });
-  sh(home, `node '${bin}' init project && node '${bin}' init my-course --course`);
+function createSubmissionAndCourse({ home, submission, course, sh }: Platform, project: string) {
+  sh(home, `git clone -q '${project}' submission`);
+  const exercise = withPackageImports(forgetfulVoterSource);
+  writeFileSync(join(submission, 'chapters/03-voting/exercise.ts'), exercise);
 
-  // A student's project imports from the package, not by relative paths.
-  const exercise = forgetfulVoterSource
-    .replaceAll("'../../", "'raft-notebook/")
-    .replaceAll("'../", "'raft-notebook/chapters/");
-  writeFileSync(join(home, 'project/chapters/03-voting/exercise.ts'), exercise);
-  const commit = 'git add . && git -c user.name=Ada -c user.email=ada@example.com commit -qm Vote';
-  sh(join(home, 'project'), `npm install --package-lock-only && git init -q && ${commit}`);
+  // Copying a tarball is faster than packing the installed package again.
+  const from = isNightly ? '' : `--from '${findTarballIn(project)}'`;
+  sh(home, `node '${packageIn(project)}/bin/raft-notebook.js' init my-course --course ${from}`);
 
-  // The platform gets only copies, which must work without the originals.
-  sh(home, 'git clone -q project submission');
+  // The platform gets only a copy, which must work without the original.
   cpSync(join(home, 'my-course'), course, { recursive: true });
-  for (const folder of ['project', 'my-course']) rmSync(join(home, folder), { recursive: true });
+  rmSync(join(home, 'my-course'), { recursive: true });
 }
 
 /** Returns the submission's score. */
@@ -123,42 +136,47 @@ function checkGradescope(t: Test, { home, sh }: Platform): number {
   return score;
 }
 
-function checkClassroom50(t: Test, platform: Platform, gradescopeScore: number): void {
-  const { home } = platform;
-  // Bob hands in our own solution. The bundle omits most of traces/, but must still recognize it.
-  cpSync(join(packageRoot, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
-  const bundledAssignment = bundleCourse(t, platform);
-
-  const fromBundle = gradeOnClassroom50(platform, bundledAssignment);
+/** Returns the result. */
+function checkClassroom50(t: Test, platform: Platform, gradescopeScore: number) {
+  const result = gradeOnClassroom50(platform, join(platform.home, 'source'));
 
   t.deepEqual(
-    [fromBundle.score, fromBundle['max-score'], fromBundle.owner],
+    [result.score, result['max-score'], result.owner],
     [Math.floor(gradescopeScore), maxPoints, fromClassroom50.OWNER],
     'Classroom 50 gets the score rounded down, the maximum, and the owner',
   );
   // The feedback names the field that the node forgets to set, and later gives the total.
-  t.match(fromBundle.feedback, /votedFor[^]* of 35 points/);
-  // The warning names Bob's file, and then the file of ours that it is a copy of.
-  t.match(fromBundle.gradebook, /bob\.ts is a copy of .* traces\/01-roles\/raft\.ts/);
-
-  const fromFullPackage = gradeOnClassroom50(platform, join(home, 'source'));
-
-  t.deepEqual(fromBundle, fromFullPackage, 'the full package grades the same');
+  t.match(result.feedback, /votedFor[^]* of 35 points/);
+  return result;
 }
 
-/** Grades the submission, and then Bob's class, with the course in this assignment's folder. */
-function gradeOnClassroom50({ home, submission, sh }: Platform, assignment: string) {
+/** Grades the submission with the course in this assignment's folder. */
+function gradeOnClassroom50({ submission, sh }: Platform, assignment: string) {
   writeFileSync(join(assignment, 'autograder.py'), classroom50Autograder);
   sh(submission, `python3 '${assignment}/autograder.py'`);
   const feedback = readFileSync(join(submission, 'release-body.md'), 'utf8');
 
-  // Only the gradebook of a class tells of a copy.
-  const gradeClass = `grade '${home}/class' --all --chapter 1 --course . --skip-types --out graded`;
-  sh(join(assignment, 'course'), `node_modules/.bin/raft-notebook ${gradeClass}`);
-  const gradebook = readFileSync(join(assignment, 'course/graded/summary.csv'), 'utf8');
-
   // Without the time, two results can be compared.
-  return { ...readJson(submission, 'result.json'), datetime: undefined, feedback, gradebook };
+  return { ...readJson(submission, 'result.json'), datetime: undefined, feedback };
+}
+
+function checkClassroom50Bundle(t: Test, platform: Platform, withFullPackage: object): void {
+  const { home, course, sh } = platform;
+  // Bob hands in our own solution. The bundle omits most of traces/, but must still recognize it.
+  cpSync(join(packageRoot, 'traces/01-roles/raft.ts'), join(home, 'class/bob.ts'));
+  const gradeClass = `grade '${home}/class' --all --chapter 1 --course . --skip-types --out graded`;
+  function readGradebookOf(folder: string): string {
+    sh(folder, `node_modules/.bin/raft-notebook ${gradeClass}`);
+    return readFileSync(join(folder, 'graded/summary.csv'), 'utf8');
+  }
+
+  const bundled = bundleCourse(t, platform);
+
+  t.deepEqual(gradeOnClassroom50(platform, bundled), withFullPackage, 'the bundle grades the same');
+  const gradebook = readGradebookOf(join(bundled, 'course'));
+  // The warning names Bob's file, and then the file of ours that it is a copy of.
+  t.match(gradebook, /bob\.ts is a copy of .* traces\/01-roles\/raft\.ts/);
+  t.equal(gradebook, readGradebookOf(course), 'the full package has the same gradebook');
 }
 
 /**

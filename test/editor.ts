@@ -11,6 +11,7 @@ import { bugFile, exerciseFile } from '../lib/chapter/files.ts';
 import { flattenTree, parseSyntaxTree } from '../lib/exercise/lezer-tree.ts';
 import { findTypeMistakes } from '../lib/type-check/type-mistakes.ts';
 import { chapterNamed } from './support.ts';
+import { isNightly } from './tiers.ts';
 import type { Editor } from './tsserver.ts';
 
 /** Lines that a student may write. Our own stricter options would refuse the first three. */
@@ -47,11 +48,16 @@ type OpenFile = Awaited<ReturnType<Editor['open']>>;
 
 /** Tries "go to definition" on every word of an exercise. It must never reveal a solution. */
 async function checkDefinitions(t: Test, chapter, { text, definitionFiles }: OpenFile) {
+  const words = flattenTree(parseSyntaxTree(text)).filter(
+    (node) => node.children.length === 0 && /^\w+$/.test(node.text),
+  );
+  // A name that is repeated with the same qualifier, as in `me.log`, is tried only once.
+  const qualify = (word) => /\w*\.?$/.exec(text.slice(word.start - 30, word.start)) + word.text;
+  const tried = isNightly ? words : new Map(words.map((word) => [qualify(word), word])).values();
+
   const reached = new Set<string>();
-  for (const node of flattenTree(parseSyntaxTree(text))) {
-    const isWord = node.children.length === 0 && /^\w+$/.test(node.text);
-    if (!isWord) continue;
-    for (const file of await definitionFiles(node.start)) reached.add(file);
+  for (const { start } of tried) {
+    for (const file of await definitionFiles(start)) reached.add(file);
   }
 
   // In a project, a name leads to the declarations in the package.
@@ -83,8 +89,8 @@ async function checkHoverTexts(t: Test, chapter, { text, hoverText }: OpenFile) 
 }
 
 /** Checks errors, definitions, hover texts, and completions in the files that students edit. */
-export async function checkExercises(t: Test, editor: Editor) {
-  for (const chapter of gradedChapters) {
+export async function checkExercises(t: Test, editor: Editor, chapters = gradedChapters) {
+  for (const chapter of chapters) {
     const bug = await editor.open(bugFile(chapter));
     t.deepEqual(await bug.errorLines(), [], `${bugFile(chapter)} has no errors`);
 
