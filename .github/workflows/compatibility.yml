@@ -62,7 +62,7 @@ jobs:
       - run: go install github.com/go-delve/delve/cmd/dlv@latest && sudo /usr/sbin/DevToolsSecurity -enable
         if: runner.os == 'macOS'
       # Some of the other tests need POSIX. Of the slow ones, those with real processes may differ between systems.
-      - run: npm test && npm test -- --long .test.ts && npm test -- --long --except .test.ts test/apps/website/ faults.long hostile.long package.long watch.long test/bugs/ test/chapters/ test/lib/grader/contract/ test/lib/grader/describe/ test/lib/grader/judge/ report/results.long test/lib/trials/ test/plain/ test/tools/
+      - run: npm test && npm test -- --long .test.ts && npm test -- --long --except .test.ts test/apps/website/ faults.long hostile.long package.long watch.long saves.long test/bugs/ test/chapters/ test/lib/grader/contract/ test/lib/grader/describe/ test/lib/grader/judge/ report/results.long test/lib/trials/ test/plain/ test/tools/
         if: runner.os != 'Windows'
       # This installs the package, and grades a capstone in Python and one in Go. PowerShell would swallow the `--`.
       - run: npm test -- --long no-skips.test package.long type-check.test
