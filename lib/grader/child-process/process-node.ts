@@ -99,6 +99,8 @@ export class ProcessNode extends JsonNode {
   /** The number of answers to `init`. */
   private starts = 0;
   private stepsOutOfMemory = 0;
+  /** A program that has once kept its loop from restarting it would probably do so every time. */
+  private hasLoopFailed = false;
   /**
    * Set once the program has broken the protocol or crashed at a start. Later requests throw it.
    */
@@ -328,7 +330,7 @@ export class ProcessNode extends JsonNode {
     const { loop, isLoopInterruptible } = program;
 
     // The first starts are plain, so that a program that can't start fails in its own words.
-    const servesRestarts = isLoopInterruptible && this.requests > 0;
+    const servesRestarts = isLoopInterruptible && this.requests > 0 && !this.hasLoopFailed;
     const needsLoop = servesRestarts || this.crash !== undefined;
     if (loop === undefined || !needsLoop) return new ProgramProcess(program, connect);
 
@@ -339,13 +341,16 @@ export class ProcessNode extends JsonNode {
   /** Ends a node's process. If its loop can run the program again, that becomes a spare. */
   private retireProcess(id: string): void {
     const process = this.processes.get(id);
-    if (!process?.restart(this.limits.secondsToInterrupt)) {
-      this.stopProcess(id);
-      return;
+    if (process?.isInterruptible && !this.hasLoopFailed) {
+      if (process.restart(this.limits.secondsToInterrupt)) {
+        this.processes.delete(id);
+        this.spares.push(process);
+        return;
+      }
+      this.hasLoopFailed = true;
     }
 
-    this.processes.delete(id);
-    this.spares.push(process);
+    this.stopProcess(id);
   }
 
   private stopProcess(name: string): void {

@@ -68,6 +68,8 @@ export class ProgramProcess {
   private readonly isRestartLoop: boolean;
   private hasReadRestartMarker = false;
   private hasAnswered = false;
+  /** Whether the program has had a request since it was last started. */
+  private wasAsked = false;
 
   constructor(launch: LaunchOptions, connect = spawnWithPipes, isRestartLoop = false) {
     this.isRestartLoop = isRestartLoop;
@@ -80,6 +82,7 @@ export class ProgramProcess {
    * ProtocolViolation or ProgramEnded.
    */
   ask(line: string, seconds: number): string {
+    this.wasAsked = true;
     const backoff = new Backoff(seconds, this.pipes);
     // Standard error may be a file, and a program that logs each step must not hit its size limit.
     this.pipes.dropErrorsOver(maxOutputBytes);
@@ -122,6 +125,7 @@ export class ProgramProcess {
   startOver(): boolean {
     if (!this.hasReadRestartMarker) return false;
     this.hasReadRestartMarker = false;
+    this.wasAsked = false;
     this.pipes.dropErrorsOver(0);
 
     // The loop waits for the marker on a line of its own, and the input may end in half a request.
@@ -130,19 +134,26 @@ export class ProgramProcess {
     return !isPipeFull;
   }
 
+  /** Whether `restart` can be called. */
+  get isInterruptible(): boolean {
+    return this.launch.readsInterrupts === true;
+  }
+
   /**
    * Has the restart loop end the program, and run it again as a new process. Returns false if the
    * loop doesn't do that within this time.
    */
   restart(seconds: number): boolean {
-    if (!this.launch.readsInterrupts) return false;
+    this.hasAnswered = false;
+    // After a crash, the loop has just started a new process.
+    if (!this.wasAsked) return true;
+
     this.pipes.interrupt?.();
 
     // Whatever the program has printed since its last answer ends with it.
     const backoff = new Backoff(seconds, this.pipes);
     while (this.readSome(0) !== 0 && !backoff.isOver()) backoff.pause();
 
-    this.hasAnswered = false;
     return this.startOver();
   }
 

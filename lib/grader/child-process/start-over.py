@@ -16,6 +16,10 @@ import gc
 import io
 import os
 import sys
+from resource import RUSAGE_CHILDREN, getrusage
+
+# The student may have a module of that name.
+del sys.modules["resource"]
 
 MARK = b"\x1e"
 
@@ -25,8 +29,8 @@ INTERRUPTS = 4
 # The folders that a new process would find empty, as a sandbox's /tmp.
 PRIVATE_FOLDERS = os.environ.pop("RAFT_PRIVATE_FOLDERS", "").split()
 
-# A run exits with this code if it leaves child processes behind. The parent then ends, too, and
-# the grader kills the whole process group.
+# A run exits with this code if it has started a process, which may be left behind. The parent then
+# ends, too, and the grader kills the whole process group.
 HAS_CHILDREN = 113
 
 # Standard modules that are slow to load, and act in a fork as they do after a plain start.
@@ -129,12 +133,15 @@ def fork_for_each_run():
 
 
 def exit_at_once():
-    """Ends this run, and tells the parent whether it has child processes."""
-    # waitpid throws if there are none.
+    """Ends this run, and tells the parent whether it has ever had a child process."""
+    # waitpid throws if there is none now.
     try:
         os.waitpid(-1, os.WNOHANG)
     except ChildProcessError:
-        os._exit(0)
+        # A child that has ended, as in os.system("helper &"), may have left a child of its own.
+        # Every process has page faults, and those of ended children are added up here.
+        if getrusage(RUSAGE_CHILDREN).ru_minflt == 0:
+            os._exit(0)
     os._exit(HAS_CHILDREN)
 
 

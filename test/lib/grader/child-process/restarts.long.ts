@@ -37,11 +37,13 @@ async function confine(t, { folder, ...commands }) {
   return program;
 }
 
-/** Counts the commands that the grader launches, and the processes that serve the node. */
+/** Counts the commands that the grader launches, the loops among them, and the node's processes. */
 function restartOften(program) {
   let launches = 0;
+  let loops = 0;
   const countAndSpawn = (launch) => {
     launches += 1;
+    if (launch.readsInterrupts) loops += 1;
     return spawnWithPipes(launch);
   };
   const limits = { secondsPerAnswer: ampleSeconds, secondsToInterrupt: ampleSeconds };
@@ -55,7 +57,7 @@ function restartOften(program) {
 
   // One more process gets requests: the one with which the grader looks for hidden state.
   const asked = readdirSync(program.folder).filter((name) => name.startsWith('asked-'));
-  return { launches, processes: asked.length - 1 };
+  return { launches, loops, processes: asked.length - 1 };
 }
 
 test('each restart of a Python node gets a new process, without a launch', needsFork, (t) => {
@@ -95,11 +97,33 @@ function startInLoop(t, start: string) {
   return running;
 }
 
-test('a loop is given up if its program has a child process', needsFork, (t) => {
-  const running = startInLoop(t, 'subprocess.Popen(["sleep", "99"], stdout=subprocess.DEVNULL)');
-  running.ask('', ampleSeconds);
+test('a loop is given up if its program may have left a process behind', needsFork, (t) => {
+  for (const start of [
+    'subprocess.Popen(["sleep", "99"], stdout=subprocess.DEVNULL)',
+    'os.system("sleep 99 >/dev/null &")',
+  ]) {
+    const running = startInLoop(t, start);
+    running.ask('', ampleSeconds);
 
-  t.false(running.restart(ampleSeconds));
+    t.false(running.restart(ampleSeconds), start);
+  }
+  t.end();
+});
+
+test('once a loop has failed to restart a program, the later starts are plain', needsFork, (t) => {
+  const { processes, loops } = restartOften(writeProgram('os.system(":")'));
+
+  t.equal(processes, restartCount);
+  t.ok(loops < restartCount / 2, `${loops} loops`);
+  t.end();
+});
+
+test('a program that has just crashed is restarted without another wait', needsFork, (t) => {
+  const running = startInLoop(t, 'input()\nsys.exit()');
+  t.throws(() => running.ask('', ampleSeconds), 'the run ends');
+  running.startOver();
+
+  t.true(running.restart(0));
   t.end();
 });
 
