@@ -29,7 +29,8 @@ function isInTiny({ kind, seed, goal, script }: Plan, assignment: Assignment): b
 
   const { folder, scenarios, rubric } = assignment;
   const isOwnScenario = folder && scenarios.some(({ name }) => name === script.name);
-  return isOwnScenario || witnesses.includes(script.name) || rubric.idea.includes(goal);
+  const isMainGoal = rubric.idea.some((each) => each === goal);
+  return isOwnScenario || isMainGoal || witnesses.includes(script.name);
 }
 
 /** Wraps `planRuns` so that it keeps only the plans of the current size. */

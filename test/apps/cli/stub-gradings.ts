@@ -21,7 +21,7 @@ export const stubGradingEnv = {
 const forgetJobs = () => writeFileSync(stubGradingEnv.TESTS_JOBS_FILE, '');
 
 /** The jobs of the latest command so far. They went through JSON, so a Map is a plain object. */
-function readJobs() {
+export function readJobs() {
   const lines = readFileSync(stubGradingEnv.TESTS_JOBS_FILE, 'utf8').split('\n').slice(0, -1);
   return lines.map((line) => JSON.parse(line));
 }

@@ -86,6 +86,11 @@ test('a mistake in an earlier chapter is shown in its own file, and fails only w
     [true, false, false].map((writesRuns) => [withOwn.gradings[0].seed, writesRuns]),
     'the search keeps the seed, and does not overwrite the run that is shown',
   );
+  t.same(
+    withoutOwn.gradings.map(({ runs }) => runs !== undefined),
+    [true, true, false],
+    'without --own, the run that is shown comes from the second grading',
+  );
 });
 
 test('if a later chapter replaces a `then` with a check in it, watch points to that check', async (t) => {
