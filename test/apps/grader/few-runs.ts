@@ -4,6 +4,9 @@
 import type { Test } from 'tape';
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 
+/** A test may call `playOnly` again, which must not take the few runs for the rubric's own. */
+const allRunsByRubric = new WeakMap();
+
 /**
  * Until the test ends, the rubric of a chapter or a milestone has only the runs of these scripts,
  * such as `recovery`. A goal without runs is reached. The attacks, the scenarios, and the check of
@@ -13,7 +16,7 @@ import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
  */
 export function playOnly(t: Test, assignmentName: string, ...scriptNames: string[]): void {
   const { rubric } = assignmentNamed(assignmentName);
-  const allRuns = rubric.runs;
+  const allRuns = allRunsByRubric.getOrInsert(rubric, rubric.runs);
 
   const unknown = scriptNames.find((name) => !allRuns.some(({ script }) => script.name === name));
   if (unknown !== undefined) throw new Error(`${assignmentName} has no script ${unknown}`);
