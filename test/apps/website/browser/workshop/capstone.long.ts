@@ -10,7 +10,7 @@ import {
 } from '../../../../chapters/capstone/partial.ts';
 import { waitForCheck, waitForPart, pressButton, verdictOf, stay, visit } from '../in-browser.ts';
 import { breaksContract } from '../../../../phrases.ts';
-import { controlChecker, enterCode } from './checker.ts';
+import { controlChecker, enterCode, holdFullGradings } from './checker.ts';
 
 const solved = /Solved/;
 
@@ -29,7 +29,12 @@ visit(
     // In this node, a leader that steps down starts no election timer. That is safe, so it reaches
     // Elect, but with the finding that "a node can wait forever". A partial node has type errors,
     // which would fold the verdict away.
+    const release = await holdFullGradings(page);
     await enterCode(page, withoutTypeCheck(forgettingTimer(nodeAfter(1))), 'all runs');
+
+    // A capstone has no attacks, so its first result comes from the smoke test.
+    await waitForPart(page.getByText('This result is from the shortest runs'));
+    await release();
     await waitForPart(page.getByText('You have reached Elect'));
     await waitForCheck(page);
 
