@@ -7,7 +7,7 @@ import type { Chapter, Scenario } from '../lib/chapter/scenario.ts';
 import { listAllScenarios, recordScenario, getScenarioByName } from '../lib/chapter/scenario.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
-export interface Recorded {
+interface Recorded {
   readonly chapter: Chapter;
   readonly scenario: Scenario;
   readonly trace: Trace;

@@ -14,7 +14,7 @@ const tier = process.env.TESTS_TIER ?? 'long';
 export const isNightly = tier === 'nightly';
 
 /** False in a plain `npm test`. */
-export const isLong = tier !== 'test';
+const isLong = tier !== 'test';
 
 /** For a slow test in a quick file, such as one that starts the command or another language. */
 export const longTest = isLong ? test : () => {};

@@ -46,7 +46,7 @@ function pickRandomMove(run, { powers, nodes, solution }, random, crashChance) {
  * Makes the moves in `names`, and then random ones, until the challenge is won or the tries are
  * used up. `crashChance` is the chance that each destructive kind of move is considered in a try.
  */
-export function playOn({ chapter, challenge }, names, random, tries, crashChance = 0.4) {
+function playOn({ chapter, challenge }, names, random, tries, crashChance = 0.4) {
   // The attempt keeps watching its run, so `reachedAt` grows with these moves.
   const { run, reachedAt } = playAttempt(chapter, withoutNeeds(challenge), names);
   const isWon = () => reachedAt.length === challenge.goals.length;

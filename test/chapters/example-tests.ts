@@ -9,7 +9,7 @@ import * as api from '../../apps/api/index.ts';
 import { createSuiteHelpers } from '../../lib/grader/tape/under-test.ts';
 import type { RaftNode } from '../../lib/node/contract.ts';
 
-export interface ExampleTest {
+interface ExampleTest {
   readonly name: string;
   /** Says why the test fails for this node. Undefined if it passes. */
   readonly failureOn: (node: RaftNode, seed: number) => Promise<string | undefined>;

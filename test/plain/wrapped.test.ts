@@ -16,6 +16,7 @@ import { createEmptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
 import { longTest } from '../tiers.ts';
 import { needsPython3 } from '../capabilities.ts';
+import { dependOnlyOnRequest, regex } from '../phrases.ts';
 
 /** Records how A is elected and commits x=1, and B restarts. `edits` patch the Python source. */
 function recordWrappedNode(t, edits = []) {
@@ -77,7 +78,7 @@ test(
 
     t.throws(
       () => recordWrappedNode(t, [edit]),
-      /their answers differed in \$private\. An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map\.$/,
+      regex`their answers differed in \$private\. ${dependOnlyOnRequest}$`,
     );
     t.end();
   },

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import type { Run, RunOptions } from '../../lib/cluster/run.ts';
 import type { Act, Step } from '../../lib/cluster/step.ts';
 
-export interface StoredRun {
+interface StoredRun {
   readonly name: string;
   readonly nodes: readonly string[];
   readonly start?: RunOptions['start'];
@@ -27,7 +27,7 @@ const sortKeys = (_: string, value: unknown) =>
 export const digestOf = (value: unknown, digits = 4) =>
   createHash('sha1').update(JSON.stringify(value, sortKeys)).digest('hex').slice(0, digits);
 
-export const digestsOf = ({ after, effects = [] }: Step, fields: readonly string[]) => ({
+const digestsOf = ({ after, effects = [] }: Step, fields: readonly string[]) => ({
   state: digestOf(fields.map((field) => after?.[field])),
   effects: digestOf(effects),
 });

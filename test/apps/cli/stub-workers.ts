@@ -33,7 +33,7 @@ export function readSubmittedText({ submitted }: GradingJob): string {
 }
 
 /** Fails the tests in a comment such as `// fails: safety paper`, or `# fails: safety`. */
-export function failAsCommented(job: GradingJob): Changes {
+function failAsCommented(job: GradingJob): Changes {
   const [, names] = /(?:\/\/|#) fails: (.+)/.exec(readSubmittedText(job)) ?? [];
   return Object.fromEntries(names?.split(' ').map((name) => [name, stubFailure]) ?? []);
 }

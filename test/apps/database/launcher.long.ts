@@ -11,6 +11,7 @@ import test from 'tape';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { createEmptyFolder } from './folders.ts';
 import { startInteractiveCli } from './terminal.ts';
+import { folderInUse } from '../../phrases.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
 const urlOfNodeA = `http://localhost:${port + 1}/`;
@@ -100,7 +101,6 @@ test('a folder that is in use is refused, also with other ports and by another p
   const link = join(folder, 'link');
   // "The cluster in the folder … is already running. Use that cluster, or stop it …"
   const clusterIsRunning = /is already running\. Use that cluster/;
-  const nodeIsRunning = /is in use by a node that is running or paused/;
   // The node is paused, so it holds its folder without answering any request.
   const first = launch(t, '--data', data, '--nodes', '1');
   await first.type('set x 1\npause A\n', twoOks);
@@ -114,14 +114,14 @@ test('a folder that is in use is refused, also with other ports and by another p
   await assertRefused(t, onOtherPorts, clusterIsRunning);
 
   const secondNodeA = startCli(t, 'node', 'A', '--data', link);
-  await assertRefused(t, secondNodeA, nodeIsRunning);
+  await assertRefused(t, secondNodeA, folderInUse);
   await first.stop();
 
   // The other way around, a node that runs without a launcher keeps a launcher out.
   const loneNode = startCli(t, 'node', 'A', '--data', link);
   await loneNode.type('', /A leads term/);
   const lateLauncher = launch(t, '--data', data);
-  await assertRefused(t, lateLauncher, nodeIsRunning);
+  await assertRefused(t, lateLauncher, folderInUse);
   await loneNode.stop();
 });
 

@@ -4,6 +4,7 @@
 
 import test from 'tape';
 import { describeServerLogs } from './logs.ts';
+import { noEndOfLeadership, regex } from '../../phrases.ts';
 
 /** Log lines with these messages, all written this many seconds after 10:00. */
 const at = (second, ...messages) =>
@@ -149,7 +150,7 @@ test('a leadership has ended if the leader becomes a follower in its own term', 
 test('a later term of another member is mentioned, but ends no leadership', async (t) => {
   const summary = await summarizeWinAnd('b2 became candidate at term 9');
 
-  t.match(summary, /don't show this leadership ending, but b2 was in term 9/);
+  t.match(summary, regex`${noEndOfLeadership}, but b2 was in term 9`);
 });
 
 /** "There was no leader for about 4 s", or "No leader is known for about 4 s" */

@@ -14,6 +14,7 @@ import {
   scratchFolder,
   startStress,
 } from './command.ts';
+import { allRulesChecked } from '../../phrases.ts';
 
 /** What precedes the paths of a run's files, which start at the heading "Look closer". */
 const summaryIn = (says: string) => says.split('Look closer')[0];
@@ -26,7 +27,7 @@ test('a short run of a correct node is clean, and its recording is judged the sa
 
   t.equal(run.code, 0, run.says);
   // "… and all 13 message rules were checked"
-  t.match(run.says, /Nothing is broken in this run, and all \d+ message rules/);
+  t.match(run.says, allRulesChecked);
 
   // Without --out, the recording is in a new folder inside raft-stress.
   const [runFolder = ''] = readdirSync(join(run.cwd, 'raft-stress'));

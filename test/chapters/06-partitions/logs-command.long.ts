@@ -9,6 +9,7 @@ import test from 'tape';
 import { packageRoot } from '../../../lib/files/root.ts';
 import { runCliIn } from '../../apps/cli/command.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
+import { firstRowHint, regex, tooManyLogs } from '../../phrases.ts';
 
 const runCli = (...args: string[]) => runCliIn(packageRoot, args);
 const runWithLogs = (...args: string[]) => runCli('run', '6', '--logs', ...args);
@@ -82,7 +83,7 @@ test("the suggested command keeps the reader's names and indexes, and elect-a st
 
 test('a first row that may be the indexes gets a hint, and following the hint works', (t) => {
   const table = '1 2 3\n1 1 1\n1 1\n1';
-  const hint = /start it with the word "index"/;
+  const hint = regex`${firstRowHint}, start it with the word "index"`;
 
   const answers = runWithLogs(table);
   const withWorksheet = runWithLogs(table, '--out', join(createEmptyFolder(t), 'logs.md'));
@@ -133,7 +134,7 @@ test('bad input gets one line and exit code 2, and writes nothing', (t) => {
   const cases = [
     { args: ['1 x, 1', '--out', join(folder, 'new.md')], says: /"x" in "1 x" is not a term/ },
     { args: [''], says: /No logs were found/ },
-    { args: ['1, 1, 1, 1, 1, 1, 1, 1'], says: /the limit is 7 nodes/ },
+    { args: ['1, 1, 1, 1, 1, 1, 1, 1'], says: tooManyLogs },
     { args: ['1,', '1'], says: /in one pair of quotes/ },
     { args: ['1', '2,', '1'], says: /in one pair of quotes/ },
     { args: ['1', '--out', notes], says: /not a worksheet/ },

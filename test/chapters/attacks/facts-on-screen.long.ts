@@ -17,6 +17,7 @@ import { entriesStayOnDisk } from '../../../lib/checks/properties/persistence.ts
 import { Run } from '../../../lib/cluster/run.ts';
 import { screenAt } from './screens.ts';
 import { studentOf } from './student-of.ts';
+import { failsUntilFixed, onlyDelays, otherRulesAreOurs, regex } from '../../phrases.ts';
 
 const drawLostAttack = async (chapter, options) => (await screenAt(chapter, options)).screen;
 
@@ -69,7 +70,7 @@ test('if a leader backs off too slowly, the drawing has the nextIndex of the sto
   const screen = await drawAsOneLine(backoff, { attack: 2 });
 
   // The story has "so A tries index 9 next", and B's row in the drawing ends in "A’s nextIndex 9".
-  t.match(screen, /index 9 next.*fails until you fix it.*A’s nextIndex 9/);
+  t.match(screen, regex`index 9 next.*${onlyDelays}.*${failsUntilFixed}.*A’s nextIndex 9`);
 });
 
 test('if two logs diverge within a term, the story says so before the rejection', async (t) => {
@@ -205,7 +206,7 @@ test("the screen says which nodes run our rules, and that only one rule is the s
   // "Attack 1: a command that is in the log twice (C runs our rules)"
   t.match(screen, /Attack 1: .* \(C runs our rules\)/);
   // "exercise.ts:30 in executeOnce (all other rules are ours)"
-  t.match(screen, /exercise\.ts:\d+ in \S+ \(all other rules are ours\)/);
+  t.match(screen, regex`exercise\.ts:\d+ in \S+ \(${otherRulesAreOurs}\)`);
 });
 
 test('if a leader sends too few entries at once, the story points to the limits `large`', async (t) => {

@@ -16,6 +16,7 @@ import type { Edit } from '../../bugs/edited.ts';
 import { pythonWith } from '../../plain/python.ts';
 import { needsPython3 } from '../../capabilities.ts';
 import { gradeByRuns, runsNamed } from '../../lib/trials/some-runs.ts';
+import { debugOutputAdvice, regex } from '../../phrases.ts';
 
 const correctFile = 'test/cases/capstone/correct.py';
 const correctLines = readPackageFile(correctFile).split('\n');
@@ -227,7 +228,7 @@ test('a program that prints is told to use standard error', needsPython3, async 
   const { verdict } = await gradeBrokenProgram(addPrint);
 
   // "print debug output to standard error; expected one line, but the program printed 2: won"
-  t.match(verdict, /print debug output to standard error.*: won$/);
+  t.match(verdict, regex`${debugOutputAdvice}.*: won$`);
 });
 
 /** The texts of these rules that a verdict may quote, as one string. */

@@ -28,6 +28,7 @@ import { mockFs } from '../../mock-fs.ts';
 import { runInPseudoTerminal } from '../../pseudo-terminal.ts';
 import { chapterNamed } from '../../support.ts';
 import { copyCheckout } from '../../tools/checkout.ts';
+import { noRunChanges, noRunChangesInChapter, regex } from '../../phrases.ts';
 
 const checkout = mkdtempSync(join(tmpdir(), 'raft-edits-'));
 test.onFinish(() => rmSync(checkout, { recursive: true, force: true }));
@@ -81,7 +82,7 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   const harmless = printWith(solution.replace('me.votesGranted = [];', ''));
   const harmful = runCommand(command).stdout.replace(/\s+/g, ' ');
 
-  t.match(unchanged, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
+  t.match(unchanged, regex`^${noRunChangesInChapter}\n\nChapter 3`);
   // "Your rules change runs 3 and 8, but no check fails there."
   t.match(harmless, /^Your rules change runs .*\d, but no check fails there\.\n/);
   // "Your rules change runs 1 to 8. … It first differs from the original at step 3: C has
@@ -250,7 +251,7 @@ test('tsx and ts-node accept an enum, an unmarked import of a type, and a type e
     const { status, stdout, stderr } = runCommand(command);
 
     t.same([status, stderr], [0, ''], tool);
-    t.match(stdout, /^Your rules don't change any run[^]*Chapter 3: Voting/);
+    t.match(stdout, regex`^${noRunChanges}[^]*Chapter 3: Voting`);
   }
 });
 

@@ -12,6 +12,7 @@ import { packageRoot } from '../../../lib/files/root.ts';
 import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { longTest } from '../../tiers.ts';
 import { needsSymlinks } from '../../capabilities.ts';
+import { folderInUse } from '../../phrases.ts';
 
 test(
   'a lock holds for every path to its folder, and for no other folder',
@@ -74,6 +75,6 @@ test("a node's folder that was created only to be locked is removed on unlocking
   const secondAttempt = await lockNodeFolder(data, 'A').catch((error) => error);
   unlock();
 
-  t.match(String(secondAttempt), /is in use by a node that is running or paused/);
+  t.match(String(secondAttempt), folderInUse);
   t.deepEqual(fs.readdirSync(data), []);
 });

@@ -6,15 +6,16 @@ import test from 'tape';
 import { analyzeLogPuzzle } from '../../../lib/log-puzzles/analyze.ts';
 import { describeAmbiguousLogs } from '../../../lib/log-puzzles/ambiguous-input.ts';
 import { parseLogs } from '../../../lib/log-puzzles/parse.ts';
+import { firstRowHint } from '../../phrases.ts';
 
 const hintFor = (text) => describeAmbiguousLogs(text, analyzeLogPuzzle(parseLogs(text).logs));
 
 test('numbers that may be indexes, node numbers, or several terms get a hint', (t) => {
   const cases = [
     // The first row counts up, and as a log, it can't occur together with the others.
-    { text: '1 2 3 4\n1 1 2\n1 1', hint: /The first row was read as a log/ },
+    { text: '1 2 3 4\n1 1 2\n1 1', hint: firstRowHint },
     // The first row counts up, and makes the number of nodes even.
-    { text: '1 2 3\n1 1 1\n1 1\n1', hint: /The first row was read as a log/ },
+    { text: '1 2 3\n1 1 1\n1 1\n1', hint: firstRowHint },
     { text: '1\t1\t1\n2\t1\t1\n3\t1', hint: /The first column was read as terms/ },
     { text: '11, 11, 1', hint: /If you meant two entries, write "1 1"/ },
     { text: 'S1: 12\nS2: 1\nS3: -', hint: /If you meant two entries, write "1 2"/ },

@@ -11,7 +11,7 @@ type Grid = readonly string[];
 
 const digitOf = (term: number) => term.toString(36);
 
-export const gridOf = (logs: Logs): Grid => logs.map((log) => log.map(digitOf).join(''));
+const gridOf = (logs: Logs): Grid => logs.map((log) => log.map(digitOf).join(''));
 
 /** A grid as one string, such as '1,11,12'. It is the same for any order of the nodes. */
 export const keyOf = (grid: Grid): string => grid.toSorted().join();

@@ -6,6 +6,7 @@ import test from 'tape';
 import { formatLogs, buildLogGrid } from '../../../lib/log-puzzles/grid.ts';
 import { assertValidLogs } from '../../../lib/log-puzzles/limits.ts';
 import { parseLogs } from '../../../lib/log-puzzles/parse.ts';
+import { tooManyLogs } from '../../phrases.ts';
 
 test('the same logs are read in every usual spelling', (t) => {
   const spellings = [
@@ -152,8 +153,8 @@ test('unclear or oversized input is refused with a message that names the proble
     'Logs:\nA: 1\nB: 1': /"Logs:" could be a heading or a node/,
     'A: 1\nA: 2': /two logs for node A/,
     '1, 1 0': /B's log has 0 at index 2/,
-    '21, 1': /from 1 to 20/,
-    '1,1,1,1,1,1,1,1': /the limit is 7 nodes/,
+    '21, 1': /a term must be a whole number from 1 to 20/,
+    '1,1,1,1,1,1,1,1': tooManyLogs,
     ['1 '.repeat(13)]: /has 13 entries, but the limit is 12/,
   };
 

@@ -8,6 +8,7 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { buildStepperCommand } from '../../../lib/stepper/open.ts';
 import { parseAndRunCommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { chapter, twice } from './players.ts';
+import { goalNotReached, regex } from '../../phrases.ts';
 
 /** Runs the stepper with `--print`. Returns its output, or the message of a usage error. */
 async function print(args: readonly string[], shownChapter: Chapter = chapter): Promise<string> {
@@ -53,10 +54,7 @@ test('winning moves print the win, the next challenge, and what the real rules d
 
   // "You won! 3 moves · par 3 … --challenge again … With the real rules, your moves do not reach
   // the goal. Raft saves you at step 6:"
-  t.match(
-    output,
-    /You won!.*--challenge again.*real rules, your moves do not reach the goal.*saves.you/s,
-  );
+  t.match(output, regex`You won![^]*--challenge again[^]*${goalNotReached}[^]*saves\syou`);
 });
 
 test('a mistyped challenge or move gets a suggestion', async (t) => {

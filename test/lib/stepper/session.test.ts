@@ -15,6 +15,7 @@ import { chapter, playerOf, readerOf, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 import { longTest } from '../../tiers.ts';
 import { games } from '../../chapters/challenges-search.ts';
+import { goalNotReached, regex } from '../../phrases.ts';
 
 /** A run in which A times out and leads in step 1. It has no turning points, so it opens at 0. */
 const recorded = sceneNamed('01-roles', 'first-to-time-out');
@@ -261,7 +262,7 @@ longTest('after a win, r replays the moves without the flaw, and s goes on', (t)
 
   // "[ ] Another node leads, too Outcome With the real rules, your moves do not reach the goal."
   const endOfReplay = press('end');
-  t.match(endOfReplay, /\[ \] Another node .* your moves do not reach the goal/);
+  t.match(endOfReplay, regex`\[ \] Another node .* ${goalNotReached}`);
 
   const backInOwnRun = press('r');
   t.equal(backInOwnRun, won);

@@ -15,6 +15,7 @@ import {
 } from '../../../lib/trace/trace.ts';
 import { scratchFolder } from '../../apps/stress/command.ts';
 import { longTest } from '../../tiers.ts';
+import { noTraceFile, regex } from '../../phrases.ts';
 
 // In this trace, step 1 (line 2) is A's election timeout, and step 2 (line 3) delivers message 1.
 const traceFile = 'traces/03-voting/old-leader.trace.jsonl';
@@ -98,7 +99,7 @@ test('a trace in which a write leaves a gap in the log on disk is refused', (t) 
 test('the error for a missing trace file names the file', (t) => {
   t.throws(
     () => readTrace('traces/nowhere.jsonl'),
-    /^TraceError: traces\/nowhere.jsonl: this trace file does not exist or cannot be read/,
+    regex`^TraceError: traces\/nowhere.jsonl: ${noTraceFile} or cannot be read`,
   );
   t.end();
 });

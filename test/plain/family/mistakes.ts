@@ -1,7 +1,7 @@
 // Classic mistakes that can be planted in any design of the family: `nodeWith({ ...design, mistake })`. The code of each is
 // behind `server.errs(name)`.
 
-export interface Mistake {
+interface Mistake {
   readonly wrong: string;
   /** The line of Figure 2 that it breaks. The rules for servers are numbered in the order of their bullets. */
   readonly line: string;

@@ -3,7 +3,7 @@
 import type { Server } from './server.ts';
 import type { State } from './state.ts';
 
-export type Progress = Partial<Pick<State, 'commitIndex' | 'lastApplied' | 'machine' | 'sessions'>>;
+type Progress = Partial<Pick<State, 'commitIndex' | 'lastApplied' | 'machine' | 'sessions'>>;
 
 /** Comes last in a step, when the entries are on disk. */
 export function saveProgress(server: Server, before: State): void {

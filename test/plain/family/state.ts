@@ -78,7 +78,7 @@ export interface Snapshot {
   readonly rows?: readonly (readonly [client: string, sequence: number, result: string | null])[];
 }
 
-export interface Read {
+interface Read {
   readonly request: ClientCommand;
   /** The round that a majority has to reply to, or 0 if a lease has confirmed it. */
   readonly round: number;
@@ -96,7 +96,7 @@ export interface Change {
   readonly silence: ByNode<number>;
 }
 
-export interface Transfer {
+interface Transfer {
   readonly target: NodeId;
   readonly heartbeats: number;
   readonly isTold: boolean;

@@ -16,6 +16,7 @@ import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';
 import { gradeWithArguments } from '../solutions.ts';
 import { createStubWorkers } from '../stub-workers.ts';
 import { runCliIn, withTinyGradings } from '../tiny-gradings.ts';
+import { noLineInTime } from '../../../phrases.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
 
@@ -222,7 +223,7 @@ test('a program that never answers gets 0, because our starter is on time', { sk
   await withTinyGradings(() => gradeWithArguments([...args, '--allow-unsandboxed'], workers));
 
   const { problem, points } = readRows(home).sleeper;
-  t.match(problem, /did not print a line within/);
+  t.match(problem, noLineInTime);
   t.equal(points, 0);
   t.equal(secondsPerAnswer, 10, 'the real limit');
 });

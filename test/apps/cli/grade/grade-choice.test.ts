@@ -9,6 +9,7 @@ import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { enterProject } from '../enter-project.ts';
+import { notWithChapter } from '../../../phrases.ts';
 
 /** Parses `grade <args> --chapter <chapter>`, with any other flags. */
 function parse(args: string, { chapter = undefined, ...flags } = {}) {
@@ -117,7 +118,7 @@ test('an unknown name gets the list of milestones, unless it resembles a chapter
 
 test('arguments that cannot be combined are refused', (t) => {
   checkRefusals(t, [
-    { args: 'capstone ada.ts', chapter: '3', message: /cannot be graded together with a chapter/ },
+    { args: 'capstone ada.ts', chapter: '3', message: notWithChapter },
     { args: 'ada.ts ben.ts', message: /Too many arguments/ },
     // Extensions such as PreVote are graded only with all milestones.
     { args: 'capstone elect', features: withFeatures(['prevote']), message: /whole capstone/ },

@@ -19,6 +19,7 @@ import { withShortGradings } from '../short-gradings.ts';
 import { gradeWithArguments } from '../solutions.ts';
 import { createStubWorkers } from '../stub-workers.ts';
 import { runCliIn } from '../tiny-gradings.ts';
+import { notWithChapter } from '../../../phrases.ts';
 
 const course = createCourse();
 
@@ -75,7 +76,7 @@ test('--solution with a file, or with conflicting or missing options, has exit c
     ['3 --all', /'--solution' cannot be used with option '--all'/],
     ['3 --exec ./node', /'--solution' cannot be used with option '--exec/],
     ['3 --features prevote', /Leave out either the chapter or `--features`/],
-    ['3 capstone', /The capstone cannot be graded together with a chapter/],
+    ['3 capstone', notWithChapter],
     // The command runs in a course's folder, where `--course` is required.
     ['3', /To grade with this course, add `--course \.`/],
   ] as const;

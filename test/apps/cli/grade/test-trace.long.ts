@@ -11,6 +11,7 @@ import { chapterNamed } from '../../../support.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 import { solutionText } from '../solutions.ts';
 import { runCliIn } from '../tiny-gradings.ts';
+import { noTraceFile, regex } from '../../../phrases.ts';
 
 const solution = solutionText(chapterNamed('03-voting'));
 
@@ -143,7 +144,7 @@ test('a trace that cannot be replayed is refused with the reason, and exit code 
     'test cut.jsonl': /^cut.jsonl:\d+: expected a line of JSON.*\n$/,
     'test other.jsonl': /There is no chapter 15-other/,
     'test log.jsonl': /log from a real system/,
-    'test gone.trace.jsonl': /^gone.trace.jsonl: this trace file does not exist/,
+    'test gone.trace.jsonl': regex`^gone.trace.jsonl: ${noTraceFile}`,
     'test cut.jsonl other.jsonl': /Only one trace can be replayed at a time/,
   };
 

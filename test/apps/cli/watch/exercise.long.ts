@@ -10,6 +10,7 @@ import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
 import { doJob, playRuns, unwrap, watchOnceIn } from './once.ts';
+import { onlyDelays, regex } from '../../../phrases.ts';
 
 /** Runs `watch --once` on this text, and splits the output at the heading, "Chapter 3   …". */
 async function watchOnce(chapter: string, text: string, answer = playRuns) {
@@ -120,7 +121,7 @@ test('a node that is only slower than ours is shown its lost attack, and exits w
 
   t.equal(status, 1);
   // "✗ Attack 5: logs that part in the middle of a term …", and later the code of jump-back.
-  t.match(unwrap(problem), /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/);
+  t.match(unwrap(problem), regex`^✗ Attack \d.*${onlyDelays}.*:\d+ in jump-back.*nextIndex`);
 });
 
 test('the help says that the exit code is 0 only for a solved exercise', (t) => {

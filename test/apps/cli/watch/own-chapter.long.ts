@@ -18,6 +18,7 @@ import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../command.ts';
 import { withShortGradings } from '../short-gradings.ts';
 import { passAll, playRuns, unwrap, watchOnceIn } from './once.ts';
+import { otherRulesAreOurs, regex } from '../../../phrases.ts';
 
 function createHandout(name: string) {
   const topic = name.slice('21-'.length);
@@ -198,8 +199,8 @@ test('`watch` names the rules that stood in during a lost attack, and none of ou
     inHandout,
     /todos in forget-commands and apply-committed, your node acts as in chapter 7/,
   );
-  t.doesNotMatch(inHandout, /all other rules are ours|The rule start-pre-vote loses/);
-  t.match(atInstructor, /all other rules are ours/);
+  t.doesNotMatch(inHandout, regex`${otherRulesAreOurs}|The rule start-pre-vote loses`);
+  t.match(atInstructor, otherRulesAreOurs);
   t.match(atInstructor, /The rule start-pre-vote loses/);
 });
 

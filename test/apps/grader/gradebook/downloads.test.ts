@@ -13,6 +13,7 @@ import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { gradeWithArguments } from '../../cli/solutions.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
+import { olderWork } from '../../../phrases.ts';
 
 /** Workers that run no node, because points are not the subject here. */
 const idleWorkers = Object.assign(new Workers(0), { run: async () => ({ results: [] }) });
@@ -293,7 +294,7 @@ longTest('--continue takes an edit for new work, but not what a build has writte
   t.match(afterResubmission, /Now graded/, 'a resubmission is new work');
 
   const afterGoingBack = await gradeAgain(original);
-  t.match(afterGoingBack, /this work is older than/, 'the original is still recognized');
+  t.match(afterGoingBack, olderWork, 'the original is still recognized');
 
   writeFileSync(join(original, 'ada/node.c'), 'repaired');
   const afterEdit = await gradeAgain(original);

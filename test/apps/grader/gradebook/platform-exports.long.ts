@@ -11,6 +11,7 @@ import { runGradingJob } from '../../../../apps/grader/jobs/worker.ts';
 import { answerJob, createStubWorkers, readSubmittedText } from '../../cli/stub-workers.ts';
 import { gradeClass } from '../grade-class.ts';
 import { createFolderWith } from '../handed-in.ts';
+import { leftOutOfUpload, regex } from '../../../phrases.ts';
 
 const solution = 'export const node = nodeFromRules();';
 
@@ -168,7 +169,7 @@ test('Canvas gets the later of two uploads, and no grade if the ID or work is un
     // "poe_814_904_essay.pdf: No exercise was found in …", and then how to enter 0 or grade again.
     /poe.*No exercise was found.*enter 0 .* after the other downloads/,
     // "… upload: lab_800_900_903_exercise, moe_800_906_exercise, poe_814_904_essay.pdf."
-    /not included in the files to upload: lab_800.*moe_800.*poe_814/,
+    regex`${leftOutOfUpload}: lab_800.*moe_800.*poe_814`,
   ]) {
     t.match(result.text, advice);
   }

@@ -31,6 +31,7 @@ import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';
 import { mockFs } from '../../../mock-fs.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
+import { olderWork, regex } from '../../../phrases.ts';
 
 /**
  * Workers that run no node. Their verdict is a checksum of the seed, the course's helper.ts, and
@@ -608,7 +609,7 @@ longTest('replaced work counts again only if it is listed last or is renamed', a
   for (const download of [original, zippedOriginal]) {
     const output = await grade(download, out, '--continue');
 
-    t.match(output, /Left out:\n {2}bob: this work is older than another version/);
+    t.match(output, regex`Left out:\n {2}bob: ${olderWork} another version`);
     t.deepEqual(readResults(out), repairedResults);
   }
 
@@ -777,7 +778,7 @@ test('work that was replaced under 0.8.0 stays replaced', async (t) => {
 
   const output = await grade(oldWork, out, '--continue');
 
-  t.match(output, /bob\.ts: this work is older than another version/);
+  t.match(output, regex`bob\.ts: ${olderWork} another version`);
 });
 
 test('a results folder with a damaged .rows.json is refused', async (t) => {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { preparePlatformExports } from '../../../../apps/grader/gradebook/platform-exports.ts';
 import { createFolderWith } from '../handed-in.ts';
+import { leftOutOfUpload, regex } from '../../../phrases.ts';
 
 /** A gradebook entry is a pair: who handed in, and their result. */
 const createEntry = ({ name, id, points }) => [
@@ -27,6 +28,6 @@ test('a student gets a row only if they have exactly one submission, and it has 
   t.deepEqual(studentLines, ['"roe",3,"",0', '']);
   t.match(
     advice,
-    /not included in the files to upload: doe, doe, poe\..* enter their points by hand in Canvas, under Grades/,
+    regex`${leftOutOfUpload}: doe, doe, poe\..* enter their points by hand in Canvas, under Grades`,
   );
 });

@@ -10,6 +10,7 @@ import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { timedProgram } from '../../../lib/grader/child-process/timed-program.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { regex, slowStarts } from '../../../phrases.ts';
 
 /**
  * Judges a chapter's solution as a program that takes one simulated second for each start. Returns
@@ -49,7 +50,7 @@ test('with slow starts, the second attempt goes on until the time is used up', a
   const { results, starts } = await judgeSlowStarter(t, { ...withRestarts, isAlone: true });
 
   t.equal(starts, 14, 'this is the first start to end after 13.5 s');
-  t.match(results[0].verdict, /starting it and answering `init` 14 times took/);
+  t.match(results[0].verdict, regex`${slowStarts} 14 times took`);
 });
 
 longTest('a chapter without restarts needs few starts, so the first attempt passes', async (t) => {

@@ -11,6 +11,7 @@ import { needsPython3 } from '../../../capabilities.ts';
 import { chapterNamed } from '../../../support.ts';
 import { bypassPythonWrapper, installTools, setVariables } from '../environment.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
+import { onlyForAnswers } from '../../../phrases.ts';
 
 const [elect] = milestones;
 const voting = chapterNamed('03-voting');
@@ -159,7 +160,7 @@ test('a program passes on its prints, and goes on after a failed step', needsPyt
   const state = node.init('B', ['A']);
 
   t.throws(() => node.step(state, { type: 'Crash' }), /oops/);
-  t.throws(() => node.step(state, { type: 'Stray' }), /standard output is only for answers/);
+  t.throws(() => node.step(state, { type: 'Stray' }), onlyForAnswers);
   t.deepEqual(node.step(state, { type: 'ElectionTimeout' }).effects, []);
   t.deepEqual(printed, ['Crash', 'Stray', 'ElectionTimeout']);
 

@@ -11,6 +11,7 @@ import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
 import { htmlInjection, RecordedScript } from '../report/moments.ts';
 import { Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
+import { appliesUnchecked, regex } from '../../../phrases.ts';
 
 /** A hand-written run of a lab, in which n1, n2, and n3 have started. */
 class Lab extends Script {
@@ -244,11 +245,8 @@ test('the summary counts what was applied, or says that the program does not rep
   const withoutReports = new Script();
   const lab = new Lab().apply('n1', 1, 'ab').install('n2', 2);
 
-  // The wildcard stands for "so State Machine Safety, apply order, and snapshots".
-  t.match(
-    describeApplyCoverage(withoutReports.judge.applies),
-    /^This run does not show what the nodes apply, .* were not checked$/,
-  );
+  // "… apply, so State Machine Safety, apply order, and snapshots were not checked"
+  t.match(describeApplyCoverage(withoutReports.judge.applies), regex`^${appliesUnchecked}$`);
   // "2 entries checked for State Machine Safety and apply order, plus 1 snapshot"
   t.match(describeApplyCoverage(lab.judge.applies), /^2 entries checked .* 1 snapshot$/);
   t.end();

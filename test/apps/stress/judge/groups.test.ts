@@ -6,6 +6,7 @@ import test from 'tape';
 import type { RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
 import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
 import { losesEntry, RecordedScript } from '../report/moments.ts';
+import { noServerStarted } from '../../../phrases.ts';
 
 /**
  * A hand-written recording of one of the course's tests. Each group has the nodes n1, n2, and n3.
@@ -52,7 +53,7 @@ test('two groups may have different leaders in one term, and each gets its own r
   t.doesNotMatch(summary, /Broken/);
   // "Only 4 of the 13 message rules could be checked (none about logs) in gid 100"
   t.match(summary, /could be checked[^"]* in gid 100"/, 'the heading is about the busier group');
-  t.match(summary, /Your Raft might have a bug even if no broken rule is found/);
+  t.match(summary, /Your Raft might have a bug even if no broken rule is found.*can't see applyCh/);
   t.match(summary, /"the controller","no broken rule in 2 messages/);
 });
 
@@ -125,7 +126,7 @@ test("without a panic, as when a test hangs, a stack trace doesn't decide the gr
 test('a run in which no group has started gets a page that says so', async (t) => {
   const page = renderExcerptPage(await new GroupRecording().finish());
 
-  t.match(page, /The judge did not see any server start/);
+  t.match(page, noServerStarted);
   t.doesNotMatch(page, /NaN|Infinity|undefined/);
 });
 

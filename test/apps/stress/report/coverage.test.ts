@@ -11,7 +11,13 @@ import {
   computeStressVerdict,
 } from '../../../../apps/stress/report/summary.ts';
 import { scriptWithTwoEntries, Script } from '../judge/script.ts';
-import { couldNotJudge, linearizability, nothingIsBroken } from '../../../phrases.ts';
+import {
+  allRulesChecked,
+  couldNotJudge,
+  linearizability,
+  nothingIsBroken,
+  regex,
+} from '../../../phrases.ts';
 
 /** The summary as text: each heading and each line, without the labels of the lines. */
 const summaryOf = ({ judge }: Script) =>
@@ -58,7 +64,7 @@ test('the headline counts the rules, and says that nothing is broken only if ele
     {
       run: scriptWithTwoEntries(),
       // "… and all 13 message rules were checked"
-      headline: /^Nothing is broken in this run, and all \d+ message rules/,
+      headline: regex`^${allRulesChecked}`,
     },
     {
       run: withoutAppendReplies,

@@ -10,7 +10,7 @@ import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { replaceInFile, recordingOf, runStress, stressLab, readGzipped } from '../command.ts';
 import { copyLab } from '../labs.ts';
 import { test } from './new-go.ts';
-import { couldNotJudge, linearizability } from '../../../phrases.ts';
+import { appliesUnchecked, couldNotJudge, linearizability, regex } from '../../../phrases.ts';
 
 /** A copy of our correct lab with our tester. `change` edits each file of the tester. */
 function labWithTester(t: Test, change = (text: string) => text) {
@@ -149,7 +149,7 @@ test("a test that hangs times out, and the report admits if it couldn't watch ap
 
   t.match(says, /TestHangs3A failed tester test timed out/);
   // "… apply, so State Machine Safety, apply order, and snapshots were not checked"
-  t.match(says, /applied This run does not show what the nodes apply, [^.]* were not checked/);
+  t.match(says, regex`applied ${appliesUnchecked}`);
   t.equal(code, 1);
 });
 

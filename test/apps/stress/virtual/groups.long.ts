@@ -5,9 +5,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
+import { raftNotClearedNote } from '../../../../apps/stress/report/groups.ts';
 import { readGzipped, runWarmStress } from '../command.ts';
 import { buildGoTestsOnce, buildShardedTestsOnce, copyLab } from '../labs.ts';
 import { test } from './new-go.ts';
+import { noServerStarted, regex } from '../../../phrases.ts';
 
 test('each Raft group of a correct lab is judged and recorded by itself', async (t) => {
   const goTests = await buildShardedTestsOnce();
@@ -32,10 +34,7 @@ test('each Raft group of a correct lab is judged and recorded by itself', async 
   );
   // "TestGidAgain passed … Your Raft might have a bug even if no broken rule is found, because …
   // The judge can't see applyCh, the commands, or the contents of snapshots."
-  t.match(
-    renewed.report,
-    /TestGidAgain passed.*might have a bug even if no broken rule is found.*can't see applyCh/,
-  );
+  t.match(renewed.report, regex`TestGidAgain passed.*${raftNotClearedNote}`);
   t.match(
     eventsJson,
     /"group":"gid 101 \(no. 2\)","node":"n3","text":"the service takes a snapshot/,
@@ -85,9 +84,6 @@ test("if the course's network was changed, its test still runs, but no group is 
 
   // "TestTwoGroups5A passed … None of the 13 message rules could be checked … The judge did not
   // see any server start."
-  t.match(
-    report,
-    /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
-  );
+  t.match(report, regex`TestTwoGroups5A passed.*None of the 13 message rules.*${noServerStarted}`);
   t.equal(judge.messages, 0);
 });

@@ -6,7 +6,7 @@ import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute } from '../../../../lib/node/key-value.ts';
 import type { Operation } from '../../../../lib/checks/operation.ts';
 
-export interface Clients {
+interface Clients {
   readonly clients: number;
   readonly keys: number;
   /** How many operations all clients together ask for. */

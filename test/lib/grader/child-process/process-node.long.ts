@@ -15,6 +15,14 @@ import {
 } from '../../../../lib/grader/child-process/process.ts';
 import { buildShellRestartLoop } from '../../../../lib/grader/child-process/start-over.ts';
 import { createFolderWith } from '../../../apps/grader/handed-in.ts';
+import {
+  debugOutputAdvice,
+  dependOnlyOnRequest,
+  noLineInTime,
+  onlyForAnswers,
+  programExited,
+  regex,
+} from '../../../phrases.ts';
 
 const folder = createFolderWith({});
 
@@ -77,13 +85,13 @@ test('a program that breaks the protocol gets a ContractError that says what it 
       what: 'no answer',
       command: 'while :; do :; done',
       limits: impatient,
-      message: /did not print a line within 0.3 s/,
+      message: regex`${noLineInTime} 0.3 s`,
     },
     {
       what: 'a late answer',
       command: forEachLine(`sleep 60; ${answer(1)}`),
       limits: impatient,
-      message: /did not print a line within 0.3 s/,
+      message: regex`${noLineInTime} 0.3 s`,
     },
     {
       what: 'reading all input before answering',
@@ -95,7 +103,7 @@ test('a program that breaks the protocol gets a ContractError that says what it 
       what: 'a prompt before each request',
       command: forEachLine(`${answer(1)}; printf 'request> '`, "printf 'request> '"),
       // "standard output is only for answers, …, but the program printed: request> {"state": …"
-      message: /only for answers.*request>/,
+      message: regex`${onlyForAnswers}, so ${debugOutputAdvice}.*request>`,
     },
     {
       what: 'far too much on standard error',
@@ -105,7 +113,7 @@ test('a program that breaks the protocol gets a ContractError that says what it 
     {
       what: 'a closed output',
       command: 'exec >&-; sleep 5',
-      message: /the program exited or closed its standard output/,
+      message: programExited,
     },
     {
       what: 'no such program',
@@ -122,7 +130,7 @@ test('a program that breaks the protocol gets a ContractError that says what it 
     {
       what: 'a counter outside the state',
       command: forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'),
-      message: /An answer must depend only on the request/,
+      message: dependOnlyOnRequest,
     },
     {
       what: 'a list whose order varies',

@@ -4,6 +4,7 @@
 
 import test from 'tape';
 import { timedProgram } from './timed-program.ts';
+import { combinedTimeLimit, regex, slowStarts } from '../../../phrases.ts';
 
 const limits = { secondsInAll: 10, secondsForStarts: 30 };
 
@@ -76,7 +77,7 @@ test("a timeout's message blames the starts if they exceeded their own limit", (
   // for reading the answers, and the message rounds up, so it says 37 s and 7 s.
   t.match(
     message,
-    /^the program is too slow: starting it and answering `init` 12 times took 3[67] s, and its other answers took [67] s; the limit for both together is 40 s$/,
+    regex`^the program is too slow: ${slowStarts} 12 times took 3[67] s, and its other answers took [67] s; ${combinedTimeLimit} 40 s$`,
   );
   t.end();
 });

@@ -14,6 +14,7 @@ import { packageRoot } from '../../../../lib/files/root.ts';
 import { splitCommand } from '../../../../lib/grader/child-process/command.ts';
 import { spawnWithPipes, ProgramProcess } from '../../../../lib/grader/child-process/process.ts';
 import { RelayedPipes } from '../../../../lib/grader/child-process/relayed-pipes.ts';
+import { noLineInTime, programExited, regex } from '../../../phrases.ts';
 
 // The name has characters that need care in a shell command.
 const folder = mkdtempSync(join(tmpdir(), "Zoë's Uni & Co "));
@@ -100,13 +101,13 @@ test('through a relay, a program that does not answer with one line gets an erro
     {
       what: 'an exit',
       launch: writeProgram('process.exit()'),
-      message: /the program exited or closed its standard output/,
+      message: programExited,
     },
     {
       what: 'no answer',
       launch: writeProgram(''),
       seconds: 0.3,
-      message: /did not print a line within 0.3 s/,
+      message: regex`${noLineInTime} 0.3 s`,
     },
     {
       what: 'no such program',

@@ -8,6 +8,7 @@ import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { formatTextReport } from '../../../../lib/grader/report/text.ts';
 import { timedProgram } from '../child-process/timed-program.ts';
+import { noLineInTime, regex } from '../../../phrases.ts';
 
 const assignment = assignmentNamed('05-conflict-backoff');
 const { init, step: correctStep } = assignment.node;
@@ -88,7 +89,7 @@ test('the timeout itself is not shown as an earlier failure', (t) => {
 
   const { text } = gradeStallingProgram(t, program);
 
-  t.match(text, /did not print a line within 10 s/);
+  t.match(text, regex`${noLineInTime} 10 s`);
   t.doesNotMatch(text, /Before it timed out|before the program timed out/);
   t.end();
 });

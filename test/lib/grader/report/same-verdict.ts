@@ -6,7 +6,7 @@ import type { Report } from '../../../../lib/grader/report/report.ts';
 import { everyReport } from './reports.ts';
 
 /** The totals that a reader finds in the output. `failed` includes tests that never ran. */
-export interface Seen {
+interface Seen {
   readonly passed: number;
   readonly failed: number;
   readonly points: number;

@@ -10,6 +10,7 @@ import { runRandomSchedule } from '../../../../lib/cluster/schedule.ts';
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { describeClusterStatus } from '../../../../lib/presentation/narrator/cluster-status.ts';
+import { outdatedLeader, regex } from '../../../phrases.ts';
 
 const nodesNamedIn = (words: string): string[] => words.match(/\b[A-Z]\b/g) ?? [];
 
@@ -60,7 +61,7 @@ function listSentenceKinds({ nodes, states, down, cut }): SentenceKind[] {
     { pattern: / (?:both|all) lead(?: term (\d+))?$/, isTrue: allLead },
     {
       // "A still thinks it leads term 1"
-      pattern: / still thinks it leads term (\d+)$/,
+      pattern: regex` ${outdatedLeader} (\d+)$`,
       isTrue: (named, term) =>
         allLead(named, term) && leaders.some((id) => termOf(id) > Number(term)),
     },

@@ -2,7 +2,7 @@
 // in a rule, but that don't fit our API. Each comes with the line that the grader must suggest.
 
 /** Where some lines are written: in a rule that handles one event, with one chapter's types. */
-export interface Place {
+interface Place {
   /** The file in chapters/ that declares the types of the state and messages, and their name. */
   readonly protocol: readonly [file: string, name: string];
   /** The event that the rule handles, and the name of the parameter that holds it. */

@@ -13,6 +13,7 @@ import { solutionText } from '../../../apps/cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
 import { fileWith, places } from './lines.ts';
 import { longTest, sampleUnlessNightly } from '../../../tiers.ts';
+import { noSuchMember, regex } from '../../../phrases.ts';
 
 const roles = chapterNamed('01-roles');
 const backoff = chapterNamed('05-conflict-backoff');
@@ -144,7 +145,7 @@ longTest('a mistake without an obvious fix gets one message, free of compiler ja
     'if (reply > me) return;': /^Operator `>` cannot be applied/,
     'for (const each of me) console.log(each);': /^The state of a node must have/,
     'me[peer] = 1;': /can't be used to index the state of a node/,
-    'const { foo } = act;': /^This value has no field or method `foo`/,
+    'const { foo } = act;': regex`^This value ${noSuchMember} \`foo\``,
     'act.broadcast(me);': /must be a message/,
     'act.broadcast(reply.success);': /must be a message/,
     "act.broadcast({ type: 'Ping' });": /This is `'Ping'`, but it must be/,

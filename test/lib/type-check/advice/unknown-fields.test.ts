@@ -10,6 +10,7 @@ import { triageTypeErrors } from '../../../../lib/grader/exercise-status.ts';
 import { findTypeMistakes } from '../../../../lib/type-check/type-mistakes.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
+import { fieldNeverRead, regex } from '../../../phrases.ts';
 
 const persistence = chapterNamed('08-persistence');
 
@@ -91,7 +92,7 @@ longTest('a field that is only written blocks, however it is written', (t) => {
     const { blocking } = triageTypeErrors(errorsIn(line));
 
     t.equal(blocking.length, 1, line);
-    t.match(blocking[0]?.message ?? '', /no field `mine`, and nothing ever reads that field/);
+    t.match(blocking[0]?.message ?? '', regex`no field \`mine\`, and ${fieldNeverRead}`);
   }
   t.end();
 });

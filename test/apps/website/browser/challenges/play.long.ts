@@ -21,6 +21,7 @@ import {
   tabTo,
   visit,
 } from '../in-browser.ts';
+import { goalNotReached } from '../../../../phrases.ts';
 
 const [laptop, phone] = screens;
 
@@ -140,7 +141,7 @@ visit(
     t.deepEqual(await findAccessibilityProblems(page), []);
 
     await pressButton(live, 'Play');
-    await advanceClockUntil('With the real rules, your moves do not reach the goal');
+    await advanceClockUntil(goalNotReached);
     t.equal(await live.locator('.target.leader').count(), 1, 'there is only one leader');
   },
 );

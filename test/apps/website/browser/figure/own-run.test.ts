@@ -13,6 +13,7 @@ import { positionAfterMove, listMovesAt } from '../../../../../apps/website/brow
 import { chapterNamed } from '../../../../support.ts';
 import { longTest } from '../../../../tiers.ts';
 import { figuresOf } from './figures.ts';
+import { outdatedLeader, regex } from '../../../../phrases.ts';
 
 const findFigure = async (lesson: string, run: string) =>
   (await figuresOf(lesson)).find(({ name }) => name === `${lesson}/${run}`);
@@ -46,7 +47,7 @@ longTest('after a partition heals, the status says that a follower is still behi
   t.equal(statusAt(justCut), undefined, 'there is no status before the cluster has run');
 
   const split = pressNextUntilStatus(figure, justCut);
-  t.match(statusAt(split), /^B leads term 2\. A still thinks it leads term 1\./);
+  t.match(statusAt(split), regex`^B leads term 2\. A ${outdatedLeader} 1\.`);
 
   // The rules of chapter 4 can't repair a follower's log yet, so C stays behind.
   const healed = pressNextUntilStatus(figure, makeMove(split, 'heal'));

@@ -15,6 +15,7 @@ import {
   stay,
   visit,
 } from '../in-browser.ts';
+import { firstRowHint } from '../../../../phrases.ts';
 
 const address = 'chapters/06-partitions/why-raft-is-safe.html';
 
@@ -95,7 +96,7 @@ visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => 
   await grid.getByRole('textbox').fill('1 2 3\n1 1 1\n1 1\n1');
   t.match(await readResult(grid), /^These logs can occur/);
   const warning = await grid.getByRole('alert').innerText();
-  t.match(warning, /The first row was read as a log\. If it lists the indexes/);
+  t.match(warning, firstRowHint);
 
   for (const { name } of logPresets) {
     await pressButton(grid, name);

@@ -13,7 +13,7 @@ import { chapter as paxos } from '../../../../../chapters/12-paxos/teaching/chap
 import { buildSubmittedFromText } from '../../../../../apps/grader/intake/imports.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/type-check/type-check.ts';
-import { changesState } from '../../../../phrases.ts';
+import { changesState, fieldNeverRead, noSuchMember, regex } from '../../../../phrases.ts';
 import { solutionText } from '../../../cli/solutions.ts';
 import {
   waitForPart,
@@ -302,7 +302,7 @@ stay(
     const notes = (await page.locator('.type-note').allTextContents()).join('\n');
 
     t.match(notes, /term might be undefined/);
-    t.match(notes, /me has no field or method hasLed/);
+    t.match(notes, regex`me ${noSuchMember} hasLed`);
     t.ok((await page.locator('.cm-lintRange-warning').allTextContents()).includes('term'));
     t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
     t.equal((await textOf(consoleOf(page))).split('\n').length, 50);
@@ -314,7 +314,7 @@ for (const { fault, code, explanation } of [
   {
     fault: 'a field that nothing reads',
     code: 'me.hasLed = true;',
-    explanation: /no field hasLed, and nothing ever reads that field/,
+    explanation: regex`no field hasLed, and ${fieldNeverRead}`,
   },
 ]) {
   stay(`${fault} keeps the exercise unsolved, although no run fails`, async (t, _, page) => {
