@@ -72,7 +72,12 @@ function openBatch(): Descriptors[] {
     errors: join(tempFolder.path, `errors${number}`),
     interrupts: join(tempFolder.path, `interrupts${number}`),
   }));
-  const pipes = batch.flatMap(({ errors: _plainFile, ...paths }) => Object.values(paths));
+  const pipes = batch.flatMap((paths) => [
+    paths.alive,
+    paths.input,
+    paths.output,
+    paths.interrupts,
+  ]);
   execFileSync('mkfifo', pipes);
 
   return batch.map(({ alive, input, output, errors, interrupts }) => ({

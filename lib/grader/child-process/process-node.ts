@@ -64,7 +64,7 @@ export const defaultProcessLimits = {
   secondsPerAnswer: 10,
   secondsInAll: 120,
   secondsForStarts: 300,
-  /** An interrupt takes about a millisecond. Past this limit, we launch the program instead. */
+  /** How long a restart loop gets to end its program. After that, we launch the program anew. */
   secondsToInterrupt: 0.25,
 };
 
@@ -99,7 +99,7 @@ export class ProcessNode extends JsonNode {
   /** The number of answers to `init`. */
   private starts = 0;
   private stepsOutOfMemory = 0;
-  /** A program that has once kept its loop from restarting it would probably do so every time. */
+  /** Whether a loop has failed to restart the program. It would probably fail every time. */
   private hasLoopFailed = false;
   /**
    * Set once the program has broken the protocol or crashed at a start. Later requests throw it.
@@ -320,7 +320,8 @@ export class ProcessNode extends JsonNode {
   }
 
   private takeSpare(): ProgramProcess {
-    // We add a spare before taking the oldest, so the fallback below only satisfies the types.
+    // Replace the spare that is taken, unless `retireProcess` has just added one. So the list is
+    // never empty, and the fallback below only satisfies the types.
     if (this.spares.length <= spareCount) this.spares.push(this.startProcess());
     return this.spares.shift() ?? this.startProcess();
   }

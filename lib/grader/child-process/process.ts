@@ -150,7 +150,7 @@ export class ProgramProcess {
 
     this.pipes.interrupt?.();
 
-    // Whatever the program has printed since its last answer ends with it.
+    // Skip whatever the program has printed since its last answer, up to the loop's marker.
     const backoff = new Backoff(seconds, this.pipes);
     while (this.readSome(0) !== 0 && !backoff.isOver()) backoff.pause();
 
